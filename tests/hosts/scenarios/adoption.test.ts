@@ -43,7 +43,7 @@ describe("a cluster that is adopted", function () {
     await write(site.host("server-1"), "from-years-ago");
     const before = await fingerprint(site);
     site.file = fromTheStart;
-    const said = await site.refuses();
+    const said = await site.refuses({ continueOnError: true });
     for (const name of names) {
       assert.match(said, new RegExp(`\\[${name}\\] - k3s already runs here, and was not installed by Isthmus`));
     }
@@ -83,7 +83,7 @@ describe("a cluster that is adopted", function () {
     site.file = declared;
     site.edit("server-3.home.arpa", { role: "agent" });
     site.edit("agent-1", { role: "server" });
-    const said = await site.refuses();
+    const said = await site.refuses({ continueOnError: true });
     assert.match(said, /\[server-3\.home\.arpa\] - k3s runs here as server, and this node is declared as agent/);
     assert.match(said, /\[server-3\.home\.arpa\] {3}fix: declare it as server; or .* and k3s-uninstall\.sh here/);
     assert.match(said, /\[agent-1\] - k3s runs here as agent, and this node is declared as server/);
@@ -99,7 +99,7 @@ describe("a cluster that is adopted", function () {
     const told = toldByHand(site);
     await Promise.all(told.map(({ host, unit, set }) => host.ok(`cp -a ${etc} ${unit} ${unit}.env /root/; ${set}`)));
     const before = await fingerprint(site);
-    const said = await site.refuses();
+    const said = await site.refuses({ continueOnError: true });
     for (const finding of [
       /\[server-1\] - \/etc\/systemd\/system\/k3s\.service has settings of k3s that the stack file cannot express, and that would be lost at its next start: cluster-domain, kube-apiserver-arg feature-gates, node-external-ip$/m,
       /\[server-1\] - \/etc\/systemd\/system\/k3s\.service\.env has settings of k3s that the stack file cannot express, .*: HTTPS_PROXY$/m,

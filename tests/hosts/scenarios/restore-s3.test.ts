@@ -216,20 +216,20 @@ describe("a cluster that keeps its snapshots in an object store", function () {
     site.set({ snapshots: snapshots(often) });
     await site.goesUp();
     const ofSchedule = (names: readonly string[]) => names.filter((name) => name.startsWith("etcd-snapshot-"));
-    const seen = new Set<string>();
+    const seen = new Map<string, number>();
     await until(
       "more were taken than are kept",
       () => {
-        for (const name of ofSchedule(store.names(folder))) seen.add(name);
+        for (const [name, arrived] of store.arrivals(folder, "etcd-snapshot-")) seen.set(name, arrived);
         return Promise.resolve(seen.size >= 9);
       },
       { timeoutMs: 90_000 },
     );
     // One too many is there between its being taken and the next being let go of.
-    let kept: readonly string[] = [];
+    let kept: ReadonlyMap<string, number> = new Map();
     await until("the store has four", () => {
-      kept = ofSchedule(store.names(folder));
-      return Promise.resolve(kept.length === 4);
+      kept = store.arrivals(folder, "etcd-snapshot-");
+      return Promise.resolve(kept.size === 4);
     });
     assert.deepEqual(goneTooEarly(seen, kept), []);
     for (const server of ["server-1", "server-2", "server-3"]) {

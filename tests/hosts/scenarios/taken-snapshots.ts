@@ -1,10 +1,10 @@
-/** When a snapshot was taken, in seconds since the epoch: the end of its name. */
-const takenAt = (name: string): number => Number(name.slice(name.lastIndexOf("-") + 1));
-
-/** Snapshots that are gone although an older one was kept. Servers take theirs in the same second: which of those goes is not said. */
-export function goneTooEarly(seen: ReadonlySet<string>, kept: readonly string[]): readonly string[] {
-  const oldest = Math.min(...kept.map(takenAt));
-  return [...seen].filter((name) => !kept.includes(name) && takenAt(name) > oldest);
+/**
+ * Snapshots that are gone although one was kept that had arrived before. The store is pruned by that time, not by the one in a name, and
+ * a slow server's upload may be overtaken. Both maps give it in seconds: which of the same second goes is not said.
+ */
+export function goneTooEarly(seen: ReadonlyMap<string, number>, kept: ReadonlyMap<string, number>): readonly string[] {
+  const oldest = Math.min(...kept.values());
+  return [...seen].filter(([name, arrived]) => !kept.has(name) && arrived > oldest).map(([name]) => name);
 }
 
 /** Schedules: never in the time of a test, and often enough, where a minute takes two seconds. */

@@ -1,7 +1,7 @@
 /** An S3 server on the network of a lab: TLS, signatures checked, nothing for who does not sign. */
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import type { RequestListener } from "node:http";
 import { createServer, type Server } from "node:https";
 import { createRequire } from "node:module";
@@ -24,6 +24,7 @@ interface Account {
 }
 
 const require = createRequire(import.meta.url);
+const ending = "._S3rver_object";
 const bucket = "etcd-snapshots";
 
 export interface StoreKeys {
@@ -100,13 +101,21 @@ export class ObjectStore {
 
   /** Names of the objects in a folder of the bucket. */
   names(folder: string): readonly string[] {
-    const ending = "._S3rver_object";
     const path = join(this.#folder, "objects", bucket, folder);
     if (!existsSync(path)) return [];
     return readdirSync(path)
       .filter((name) => name.endsWith(ending))
       .map((name) => name.slice(0, -ending.length))
       .sort();
+  }
+
+  /** When each object with this beginning of its name was written, in seconds since the epoch. */
+  arrivals(folder: string, prefix: string): ReadonlyMap<string, number> {
+    const found = this.names(folder).flatMap((name) => {
+      const file = statSync(join(this.#folder, "objects", bucket, folder, name + ending), { throwIfNoEntry: false });
+      return file === undefined || !name.startsWith(prefix) ? [] : [[name, Math.floor(file.mtimeMs / 1000)] as const];
+    });
+    return new Map(found);
   }
 }
 

@@ -38,6 +38,8 @@ export interface UpOptions {
   readonly replace?: string;
   /** The engine dies, by SIGKILL, when this resolves. */
   readonly killWhen?: () => Promise<void>;
+  /** The engine still starts steps after one has failed: what it finds on several hosts then does not depend on their speed. */
+  readonly continueOnError?: boolean;
 }
 
 /** A run of the engine, with the sessions that it opened. */
@@ -163,19 +165,27 @@ export class TestSite {
 
   // --- what a person runs --------------------------------------------------------------------------------------------
 
-  async up({ kill, killWhen, replace }: UpOptions = {}): Promise<SiteRun> {
+  async up({ kill, ...options }: UpOptions = {}): Promise<SiteRun> {
     writeFileSync(join(this.#folder, "cluster.json"), JSON.stringify(this.file));
     const before = this.#sessions().length;
-    const run = kill === undefined ? await this.#up(killWhen, replace) : await this.stack.up({ kill });
+    const run = kill === undefined ? await this.#up(options) : await this.stack.up({ kill });
     // The lock that a killed engine leaves.
     if (run.killed) await this.stack.cancel();
     return { ...run, sessions: this.#sessions().slice(before), text: `${run.stdout}\n${run.stderr}` };
   }
 
-  #up(killWhen: UpOptions["killWhen"], replace: string | undefined): Promise<Run> {
+  #up({ killWhen, replace, continueOnError = false }: UpOptions): Promise<Run> {
     const again = replace === undefined ? [] : ["--replace", replace];
     return runPulumi({
-      args: ["up", "--yes", "--skip-preview", "--stack", this.stack.name, ...again],
+      args: [
+        "up",
+        "--yes",
+        "--skip-preview",
+        "--stack",
+        this.stack.name,
+        ...again,
+        `--continue-on-error=${continueOnError}`,
+      ],
       cwd: this.fleet.program,
       env: this.fleet.env,
       events: true,
@@ -199,8 +209,8 @@ export class TestSite {
   }
 
   /** A run that has to fail; what it said. */
-  async refuses(): Promise<string> {
-    const run = await this.up();
+  async refuses(options?: UpOptions): Promise<string> {
+    const run = await this.up(options);
     if (run.exitCode === 0) throw new Error(`up succeeded, and should not have:\n${run.text}`);
     return run.text;
   }
