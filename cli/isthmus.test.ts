@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { execa } from "execa";
@@ -71,11 +71,29 @@ describe("the program", function () {
     assert.deepEqual([piped.stdout, piped.stderr], ["{", ""]);
   });
 
+  // With its key at hand no machine is asked.
+  const hostKey = ["--host-key", "pc=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFOVJtx5noboPwuxEGJsK+2DplvDXJqhiSzu7I5SxM3z"];
+
+  it("carries over from an inventory what keeps the fleet valid, and says why the rest is left out", async () => {
+    const [inventory, target] = [join(folder, "hosts.ini"), join(folder, "adopted")];
+    const flags = "--cluster-cidr 10.9.0.0/16 --disable traefik";
+    writeFileSync(inventory, `[server]\npc ansible_host=10.9.0.11 extra_server_args="${flags}"\n`);
+    const words = "--adopt --site home --machine amd64/4/8Gi --api 10.9.0.11 --backend s3://state --stands-at outside";
+    const run = await isthmus(["init", target, "--inventory", inventory, ...words.split(" "), ...hostKey]);
+    assert.equal(run.exitCode, 0, run.stderr);
+    assert.match(run.stdout, /Not carried over:\n {2}--cluster-cidr: as `kubernetes\.clusterCidr`: .* overlaps/);
+    const written = readFileSync(join(target, "Pulumi.home.yaml"), "utf8").replace(/\s+/g, " ");
+    assert.equal(
+      written.slice(written.indexOf("api: ")),
+      "api: { kind: external, address: 10.9.0.11 } adopt: serverToken: k3sToken secretsEncryption: false disable: - traefik ",
+    );
+  });
+
   it("writes a fleet that previews without a finding, and never another one over it", async () => {
     const target = join(folder, "fleet");
     const words =
       "--site home --node pc=10.9.0.11:server --machine amd64/4/8Gi --api 10.9.0.10 --backend file:///mnt/state";
-    const run = await isthmus(["init", target, ...words.split(" "), "--stands-at", "a USB disk"]);
+    const run = await isthmus(["init", target, ...words.split(" "), "--stands-at", "a USB disk", ...hostKey]);
     assert.equal(run.exitCode, 0, run.stderr);
     assert.match(run.stdout, /^Written to .*: Pulumi\.yaml, Pulumi\.home\.yaml/);
     const shown = await isthmus(["preview"], { ISTHMUS_CONFIG: target });

@@ -1,5 +1,5 @@
 import { declare } from "../lib/command/declare.ts";
-import { readAs, several, text, type Option } from "../lib/command/option.ts";
+import { flag, readAs, several, text, type Option } from "../lib/command/option.ts";
 import { config, file, newFolder } from "../lib/command/shared.ts";
 import { checkAddress, readHardware, readMachine } from "../lib/init/machine.ts";
 import { readHostKey, readNetwork, readSite } from "../lib/init/values.ts";
@@ -22,14 +22,21 @@ export const command = declare({
     node: several(
       readAs("node", "a machine: NAME=ADDRESS, NAME=ADDRESS:ROLE or NAME=ADDRESS:ROLE:MACHINE", readMachine),
     ),
-    inventory: file("an Ansible inventory, YAML or INI, whose hosts are machines"),
+    inventory: file(
+      "an Ansible inventory, YAML or INI, with its group_vars and host_vars: machines, and settings of k3s-ansible",
+    ),
+    adopt: flag("k3s runs on the machines already: take that cluster over"),
     machine: readAs(
       "kind",
       "what the machines are, if --node does not say so: a board such as raspberry-pi-5-8gb, or amd64/4/8Gi",
       readHardware,
     ),
     network: readAs("network", "the network of the machines (default: the /24 of the first one)", readNetwork),
-    api: readAs("address", "a free address in that network for the Kubernetes API", checkAddress),
+    api: readAs(
+      "address",
+      "a free address in that network for the Kubernetes API; with --adopt, the one that it has",
+      checkAddress,
+    ),
     user: text("user", "the user to log in as on the machines (default: root)"),
     hostKey: several(readAs("key", "a machine's SSH key: NAME=ssh-ed25519 AAAA…", readHostKey)),
     knownHosts: file("OpenSSH's file of known hosts (default: ~/.ssh/known_hosts)"),

@@ -12,12 +12,15 @@ import { homedir, tmpdir } from "node:os";
 import { join, relative, resolve } from "node:path";
 import { isthmus, UserError } from "@isthmus/core";
 import { describeFindings } from "../../../config/describe.ts";
-import { planStackFiles } from "../../../plan/stack-files.ts";
+import { planStackFiles, type PlannedFiles } from "../../../plan/stack-files.ts";
 import { ask, say, UsageError, type ExitCode } from "../../lib/command-line.ts";
+import { adoption } from "../../lib/init/adoption.ts";
 import { byAsking, withoutAsking, type Answers, type Given } from "../../lib/init/answers.ts";
 import { filesOf, type NewFleet } from "../../lib/init/files.ts";
 import { readInventory } from "../../lib/init/inventory.ts";
 import { knownKey } from "../../lib/init/known-hosts.ts";
+import { keyScan } from "../../lib/init/machine.ts";
+import { carryOver, describeLeftOut, type Proposal } from "../../lib/init/proposal.ts";
 import { shownKey } from "../../lib/init/scan.ts";
 import { preview } from "./preview.ts";
 
@@ -26,6 +29,7 @@ interface Options extends Omit<Given, "machines" | "hardware"> {
   readonly node: Given["machines"];
   readonly machine: Given["hardware"];
   readonly inventory: string | undefined;
+  readonly adopt: boolean;
   readonly hostKey: readonly (readonly [name: string, key: string])[];
   readonly knownHosts: string | undefined;
 }
@@ -35,17 +39,14 @@ const program = resolve(import.meta.dirname, "../../..");
 export async function init(options: Options): Promise<ExitCode> {
   const { folder } = options;
   refuseStackFiles(folder);
-  const listed =
-    options.inventory === undefined ? [] : readInventory(readFileSync(options.inventory, "utf8"), options.inventory);
-  const own = options.node.map(({ name }) => name);
-  const machines = [...listed.filter(({ name }) => !own.includes(name)), ...options.node];
-  const given: Given = { ...options, machines, hardware: options.machine };
+  const listed = options.inventory === undefined ? undefined : readInventory(options.inventory, options.node);
+  const machines = listed?.machines ?? options.node;
+  const given: Given = { ...options, machines, api: options.api ?? listed?.api, hardware: options.machine };
   const answers = process.stdin.isTTY
     ? await byAsking(given, (question) => ask(question, "give it as an option"), say)
     : withoutAsking(given);
   const fleet = await completed(answers, options);
-  const files = filesOf(fleet);
-  check(files);
+  const { files, leftOut } = validFiles(fleet, [...(options.adopt ? adoption : []), ...(listed?.proposals ?? [])]);
   write(folder, files);
   say(`Written to ${folder}: ${[...files.keys()].join(", ")}\n`);
   const code = await preview({
@@ -57,6 +58,8 @@ export async function init(options: Options): Promise<ExitCode> {
     all: false,
     scenario: undefined,
   });
+  if (leftOut.length > 0) say(["\nNot carried over:", ...describeLeftOut(leftOut)].join("\n"));
+  if (options.adopt) say("\nNames of nodes, version and API have to be the cluster's: docs/guide/adopt-a-cluster.md");
   say(afterwards(folder, fleet));
   return code;
 }
@@ -71,20 +74,23 @@ function refuseStackFiles(folder: string): void {
 }
 
 /** With what is asked of the machines. */
-async function completed(answers: Answers, { folder, hostKey, knownHosts }: Options): Promise<NewFleet> {
+async function completed(answers: Answers, { folder, hostKey, knownHosts, adopt }: Options): Promise<NewFleet> {
   const known = knownHosts ?? join(homedir(), ".ssh/known_hosts");
   const text = existsSync(known) ? readFileSync(known, "utf8") : "";
   const given = new Map(hostKey);
   const machines = await Promise.all(
-    answers.machines.map(async (machine) => ({
-      ...machine,
-      hostKey:
-        given.get(machine.name) ?? knownKey(text, [machine.address, machine.name]) ?? (await shownKey(machine.address)),
-    })),
+    answers.machines.map(async (machine) => {
+      const { address = machine.address, port } = machine.ssh ?? {};
+      const names = [address, machine.name].map((name) => (port === undefined ? name : `[${name}]:${port}`));
+      return {
+        ...machine,
+        hostKey: given.get(machine.name) ?? knownKey(text, names) ?? (await shownKey(address, port)),
+      };
+    }),
   );
   const strangers = [...given.keys()].filter((name) => !machines.some((machine) => machine.name === name));
   if (strangers.length > 0) throw new UsageError(`--host-key names no machine of these: ${strangers.join(", ")}`);
-  return { ...answers, machines, program: pathToProgram(folder) };
+  return { ...answers, machines, adopt, program: pathToProgram(folder) };
 }
 
 function pathToProgram(folder: string): string {
@@ -95,14 +101,27 @@ function pathToProgram(folder: string): string {
 }
 
 /** What is written is in order as a whole, or nothing is written. */
-function check(files: ReadonlyMap<string, string>): void {
+function validFiles(fleet: NewFleet, proposals: readonly Proposal[]) {
+  const minimal = filesOf(fleet);
+  const planned = plan(minimal);
+  if ("findings" in planned) {
+    const told = describeFindings(planned.findings, planned.sources);
+    throw new UserError(`Nothing was written. In the files that would have been, ${told}`, planned.findings);
+  }
+  const site = `Pulumi.${fleet.site}.yaml`;
+  const withSite = (text: string): ReadonlyMap<string, string> => new Map(minimal).set(site, text);
+  const { text, leftOut } = carryOver(minimal.get(site) ?? "", proposals, (tried) => {
+    const found = plan(withSite(tried));
+    return "findings" in found ? found.findings : [];
+  });
+  return { files: withSite(text), leftOut };
+}
+
+function plan(files: ReadonlyMap<string, string>): PlannedFiles {
   const folder = mkdtempSync(join(tmpdir(), "isthmus-init-"));
   try {
     write(folder, files);
-    const planned = planStackFiles(folder);
-    if ("fleet" in planned) return;
-    const told = describeFindings(planned.findings, planned.sources);
-    throw new UserError(`Nothing was written. In the files that would have been, ${told}`, planned.findings);
+    return planStackFiles(folder);
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -119,7 +138,7 @@ function write(folder: string, files: ReadonlyMap<string, string>): void {
 
 function afterwards(folder: string, { site, machines, program: path }: NewFleet): string {
   const unknown = machines.filter(({ hostKey }) => hostKey === undefined);
-  const keys = unknown.map(({ name, address }) => `  ${name}: ssh-keyscan -t ed25519 ${address}`).join("\n");
+  const keys = unknown.map((machine) => `  ${machine.name}: ${keyScan(machine)}`).join("\n");
   const find = `export ISTHMUS_CONFIG=${resolve(folder)}    # so that every command finds these files; \`pulumi\` is run in that folder`;
   return [
     ...(unknown.length === 0

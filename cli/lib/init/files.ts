@@ -1,6 +1,6 @@
 import { unknownHostKey } from "@isthmus/core";
 import { parse } from "yaml";
-import type { Hardware, Machine } from "./machine.ts";
+import { keyScan, type Hardware, type Machine } from "./machine.ts";
 
 /** Everything that a minimal fleet states. */
 export interface NewFleet {
@@ -15,6 +15,8 @@ export interface NewFleet {
   })[];
   /** The address of the Kubernetes API, which no machine has. */
   readonly api: string;
+  /** k3s runs already: whatever leads to its API stays as it is. Default: false. */
+  readonly adopt?: boolean;
   readonly user: string;
   readonly state: { readonly backend: string; readonly standsAt: string; readonly passphraseAt: readonly string[] };
   /** From the new folder to the one with the program; "" where that is the same. */
@@ -72,7 +74,7 @@ function fleetText(fleet: NewFleet): string {
 }
 
 function siteText(fleet: NewFleet): string {
-  const { site, network, machines, api, user } = fleet;
+  const { site, network, machines, api, user, adopt = false } = fleet;
   const lines = [
     schema(fleet, "site"),
     `# What is at ${site}. Facts that all sites share stand in Pulumi.yaml.`,
@@ -84,21 +86,23 @@ function siteText(fleet: NewFleet): string {
     "    nodes:",
     ...machines.flatMap((machine) => machineLines(machine, user)),
     "    kubernetes:",
-    "      # An address that nobody else has or gets: the Kubernetes API is there, whichever server is up.",
-    `      api: { kind: kube-vip, address: ${scalar(api)} }`,
+    adopt
+      ? "      # Where the Kubernetes API is reached today."
+      : "      # An address that nobody else has or gets: the Kubernetes API is there, whichever server is up.",
+    `      api: { kind: ${adopt ? "external" : "kube-vip"}, address: ${scalar(api)} }`,
   ];
   return `${lines.join("\n")}\n`;
 }
 
 function machineLines(machine: NewFleet["machines"][number], user: string): readonly string[] {
   const { name, role, address, hardware, hostKey } = machine;
-  const unknown = `          # NOT KNOWN YET, and no machine is trusted by it: ssh-keyscan -t ed25519 ${address}`;
+  const unknown = `          # NOT KNOWN YET, and no machine is trusted by it: ${keyScan(machine)}`;
   return [
     `      ${scalar(name)}:`,
     `        role: ${role}`,
     `        address: ${scalar(address)}`,
     "        machine:",
-    ...Object.entries(hardware).map(
+    ...Object.entries({ ...hardware, ...machine.ssh }).map(
       ([key, value]) => `          ${key}: ${typeof value === "number" ? String(value) : scalar(value)}`,
     ),
     ...(machine.user === undefined || machine.user === user ? [] : [`          user: ${scalar(machine.user)}`]),

@@ -1,32 +1,53 @@
-import { parse } from "yaml";
+import { isDeepStrictEqual } from "node:util";
+import { shapes } from "@isthmus/core";
 import { UsageError } from "../exit.ts";
-import { checkAddress, type Machine } from "./machine.ts";
+import type { Host } from "./ansible/groups.ts";
+import { readHosts } from "./ansible/hosts.ts";
+import { flagsOf, proposeFlags, type Flags } from "./ansible/k3s-flags.ts";
+import { knownText, unknown } from "./ansible/templates.ts";
+import { proposeVariables } from "./ansible/variables.ts";
+import type { Machine } from "./machine.ts";
+import type { Proposal } from "./proposal.ts";
 
-/** A host of an Ansible inventory: its variables, and the groups that it is in. */
-interface Host {
-  readonly variables: Readonly<Record<string, string>>;
-  readonly groups: ReadonlySet<string>;
+/** What an Ansible inventory says of a site. */
+export interface InventorySite {
+  readonly machines: readonly Machine[];
+  /** The address that kube-vip announces, if it names one. */
+  readonly api: string | undefined;
+  readonly proposals: readonly Proposal[];
 }
-type Hosts = ReadonlyMap<string, Host>;
+
+type Member = Host & { readonly name: string; readonly role: Machine["role"]; readonly flags: Flags };
 
 /** Names of groups in k3s-io/k3s-ansible (server, agent), its forerunners (master, node) and Kubespray (kube_control_plane, kube_node). */
 const servers = /^(k3s_?)?(servers?|masters?|control_?planes?)$|^kube_control_plane$/;
 const agents = /^(k3s_?)?(agents?|nodes?|workers?)$|^kube_node$/;
 
 /**
- * The machines of an Ansible inventory, as YAML or INI: those in groups of servers and agents by their usual names, or all.
- * https://docs.ansible.com/ansible/latest/inventory_guide/intro_inventory.html
+ * Reads the hosts in groups of servers and agents, by their usual names, or else all hosts.
+ * @param stated machines from the command line: they correct hosts of the same name or address, or are added
  * @throws {UsageError} if it is no inventory, or a host has no address.
  */
-export function readInventory(text: string, file: string): readonly Machine[] {
-  const hosts = /^\s*\[[^\]]+\]\s*$/m.test(text) ? hostsOfIni(text) : hostsOfYaml(text, file);
-  const all = [...hosts].map(([name, host]) => ({ name, host, role: roleOf(host.groups) }));
+export function readInventory(file: string, stated: readonly Machine[] = []): InventorySite {
+  const { hosts, encrypted } = readHosts(file);
+  const all = [...hosts].map(([name, host]) => ({ ...host, name, role: roleOf(host.groups) }));
   const chosen = all.some(({ role }) => role !== undefined) ? all.filter(({ role }) => role !== undefined) : all;
   if (chosen.length === 0) throw new UsageError(`${file} names no host.`);
-  return chosen.map(({ name, host: { variables }, role }) => {
-    if (/[[\]]/.test(name)) throw new UsageError(`${file}: "${name}" is a range: write each host, or give --node.`);
-    return { name: labelOf(name), address: addressOf(name, variables, file), role, user: variables["ansible_user"] };
+  const members = chosen.map((host) => {
+    const member = { ...host, flags: flagsOf(host.variables, host.role ?? "server") };
+    return { ...member, machine: machineOf(member, stated, file) };
   });
+  const listed = members.map(({ machine }) => machine);
+  const proposals = [
+    ...members.flatMap(({ machine, flags }) => proposeFlags(machine.name, flags)),
+    ...members.flatMap(({ variables }) => proposeVariables(variables)),
+    ...encrypted.map((from) => ({ from, why: "encrypted by Ansible Vault, and not read" })),
+  ];
+  return {
+    machines: [...listed, ...stated.filter(({ name }) => !listed.some((machine) => machine.name === name))],
+    api: members.map(({ variables }) => knownText(variables, "apiserver_endpoint")).find(isAddress),
+    proposals: agreed(proposals),
+  };
 }
 
 function roleOf(groups: ReadonlySet<string>): Machine["role"] {
@@ -35,15 +56,25 @@ function roleOf(groups: ReadonlySet<string>): Machine["role"] {
   return names.some((name) => agents.test(name)) ? "agent" : undefined;
 }
 
-function addressOf(name: string, variables: Host["variables"], file: string): string {
-  const given = variables["ansible_host"] ?? name;
-  try {
-    return checkAddress(given);
-  } catch {
+const isAddress = (text: string | undefined): boolean => shapes.address.safeParse(text).success;
+
+function machineOf({ name: host, variables, role, flags }: Member, stated: readonly Machine[], file: string): Machine {
+  const flag = (name: string): string | undefined => flags.get(name)?.find((value) => !value.includes(unknown));
+  const name = flag("node-name") ?? labelOf(host);
+  const reachedAt = knownText(variables, "ansible_host") ?? host;
+  const listedAt = [flag("node-ip"), reachedAt].find(isAddress);
+  const own = stated.find((machine) => machine.name === name || machine.address === listedAt);
+  const address = own?.address ?? listedAt;
+  if (address === undefined)
     throw new UsageError(
-      `${file}: ${name} has no IPv4 address: give it ansible_host, or name it with --node ${labelOf(name)}=ADDRESS.`,
+      `${file}: ${host} has no IPv4 address: give it ansible_host, or name it with --node ${name}=ADDRESS.`,
     );
-  }
+  const port = Number(knownText(variables, "ansible_port") ?? 22);
+  const ssh = {
+    ...(isAddress(reachedAt) && reachedAt !== listedAt ? { address: reachedAt } : {}),
+    ...(port === 22 ? {} : { port }),
+  };
+  return { name, address, ...own, role: own?.role ?? role, user: knownText(variables, "ansible_user"), ssh };
 }
 
 /** A name that a node may have. One that is an address says nothing. */
@@ -52,99 +83,14 @@ function labelOf(name: string): string {
   return (name.split(".")[0] ?? name).toLowerCase().replaceAll("_", "-");
 }
 
-class Collected {
-  readonly hosts = new Map<string, { variables: Record<string, string>; groups: Set<string> }>();
-  readonly parents = new Map<string, Set<string>>();
-  readonly groupVariables = new Map<string, Record<string, string>>();
-
-  add(name: string, group: string, variables: Readonly<Record<string, string>>): void {
-    const host = this.hosts.get(name) ?? { variables: {}, groups: new Set<string>() };
-    Object.assign(host.variables, variables);
-    host.groups.add(group);
-    this.hosts.set(name, host);
+/** Each key once. Where hosts differ in what a site has only once, a person has to choose. */
+function agreed(proposals: readonly Proposal[]): readonly Proposal[] {
+  const byKey = new Map<string, Proposal>();
+  for (const setting of proposals.filter((one) => "key" in one)) {
+    const key = setting.key.join(".");
+    const former = byKey.get(key) ?? setting;
+    const isSame = "value" in former && isDeepStrictEqual(former.value, setting.value);
+    byKey.set(key, isSame ? former : { from: setting.from, why: `hosts differ in it; choose one for \`${key}\`` });
   }
-
-  adopt(parent: string, child: string): void {
-    this.parents.set(child, (this.parents.get(child) ?? new Set()).add(parent));
-  }
-
-  give(group: string, variables: Readonly<Record<string, string>>): void {
-    this.groupVariables.set(group, { ...this.groupVariables.get(group), ...variables });
-  }
-
-  /** With groups above groups, and what groups say: the nearer goes before the farther, the host's own before all. */
-  all(): Hosts {
-    const whole = [...this.hosts].map(([name, { variables, groups }]): [string, Host] => {
-      const chain = new Set(["all"]);
-      const climb = (group: string): void => {
-        for (const parent of this.parents.get(group) ?? []) if (!chain.has(parent)) climb(parent);
-        chain.add(group);
-      };
-      groups.forEach(climb);
-      const inherited = [...chain].map((group) => this.groupVariables.get(group) ?? {});
-      return [name, { variables: Object.assign({}, ...inherited, variables) as Host["variables"], groups: chain }];
-    });
-    return new Map(whole);
-  }
-}
-
-function hostsOfYaml(text: string, file: string): Hosts {
-  const found = new Collected();
-  let read: unknown;
-  try {
-    read = parse(text);
-  } catch (error) {
-    throw new UsageError(`${file} is no YAML: ${error instanceof Error ? (error.message.split("\n")[0] ?? "") : ""}`);
-  }
-  if (!isMap(read))
-    throw new UsageError(`${file} is no Ansible inventory: neither groups in YAML nor sections in INI.`);
-  const visit = (group: string, body: unknown): void => {
-    if (!isMap(body)) return;
-    for (const [name, variables] of Object.entries(mapAt(body, "hosts"))) found.add(name, group, texts(variables));
-    found.give(group, texts(body["vars"]));
-    for (const [child, inner] of Object.entries(mapAt(body, "children"))) {
-      found.adopt(group, child);
-      visit(child, inner);
-    }
-  };
-  for (const [group, body] of Object.entries(read)) visit(group, body);
-  return found.all();
-}
-
-const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
-
-const mapAt = (body: Readonly<Record<string, unknown>>, key: string): Readonly<Record<string, unknown>> => {
-  const value = body[key];
-  return isMap(value) ? value : {};
-};
-
-function texts(variables: unknown): Readonly<Record<string, string>> {
-  if (!isMap(variables)) return {};
-  return Object.fromEntries(
-    Object.entries(variables).flatMap(([name, value]) => (typeof value === "string" ? [[name, value]] : [])),
-  );
-}
-
-function hostsOfIni(text: string): Hosts {
-  const found = new Collected();
-  let [section, kind] = ["ungrouped", "hosts"];
-  for (const line of text.split("\n").map((one) => one.replace(/(^|\s)[#;].*$/, "").trim())) {
-    if (line === "") continue;
-    const [, name, of] = /^\[([^\]:]+)(?::(\w+))?\]$/.exec(line) ?? [];
-    if (name !== undefined) [section, kind] = [name, of ?? "hosts"];
-    else if (kind === "children") found.adopt(section, line);
-    else if (kind === "vars") found.give(section, Object.fromEntries([assignment(line)]));
-    else {
-      const [host = "", ...variables] = line.split(/\s+/);
-      found.add(host, section, Object.fromEntries(variables.map(assignment)));
-    }
-  }
-  return found.all();
-}
-
-function assignment(text: string): [string, string] {
-  const at = text.indexOf("=");
-  const value = text.slice(at + 1).trim();
-  return [text.slice(0, at).trim(), value.replace(/^(["'])(.*)\1$/, "$2")];
+  return [...byKey.values(), ...proposals.filter((one) => "why" in one)];
 }

@@ -13,6 +13,8 @@ export interface Machine {
   readonly hardware?: Hardware | undefined;
   /** Who logs in, where it is another than on most. */
   readonly user?: string | undefined;
+  /** Where SSH reaches it. Default: port 22 of its address. */
+  readonly ssh?: { readonly address?: string; readonly port?: number };
 }
 
 const sizes = "amd64/4/8Gi (architecture, cores, memory)";
@@ -59,3 +61,7 @@ export function withRoles(machines: readonly Machine[]): readonly (Machine & { r
     role: machine.role ?? (servers.includes(machine) ? "server" : "agent"),
   }));
 }
+
+/** The command that prints a machine's host key. */
+export const keyScan = ({ address, ssh }: Machine): string =>
+  `ssh-keyscan -t ed25519 ${ssh?.port === undefined ? "" : `-p ${ssh.port} `}${ssh?.address ?? address}`;
