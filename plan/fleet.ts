@@ -2,6 +2,7 @@ import { assess } from "@isthmus/availability";
 import type { Finding } from "@isthmus/core";
 import type { Fleet } from "../config/fleet-schema.ts";
 import type { Model } from "../config/load.ts";
+import { isReusedIn } from "../config/reused-ranges.ts";
 import { checkAddresses } from "../config/rules/addresses.ts";
 import { checkClusterNetworks } from "../config/rules/cluster-networks.ts";
 import { checkFirewall } from "../config/rules/firewall.ts";
@@ -17,6 +18,7 @@ import { withBackupsElsewhere } from "./backups-elsewhere.ts";
 import { claimsAt } from "./claims-elsewhere.ts";
 import { claimRecords, dnsRecords } from "./dns.ts";
 import type { DnsRecord } from "./dns-record.ts";
+import { viewFrom } from "./dns-view.ts";
 import { footprintOf } from "./footprint.ts";
 import { linksOf } from "./links.ts";
 import { namesOnHosts } from "./names-on-hosts.ts";
@@ -32,6 +34,7 @@ import { checkNames } from "./rules/names.ts";
 import { checkPromises } from "./rules/promises.ts";
 import { checkReach } from "./rules/reach.ts";
 import { checkResolvers } from "./rules/resolvers.ts";
+import { checkReusedRanges } from "./rules/reused-ranges.ts";
 import { checkRollouts } from "./rules/rollouts.ts";
 import { checkSharedNames } from "./rules/shared-names.ts";
 import { checkStartCircles } from "./rules/start-circles.ts";
@@ -59,9 +62,10 @@ export function planFleet(model: Model): FleetPlan {
     ...one,
     ...planServices({ ...one, fromElsewhere: claimsAt(one, bound) }),
   }));
-  const names = stated.flatMap(({ facts, plans }) =>
-    leadingTo(facts.name, model.fleet.names, claimRecords(facts, plans)),
-  );
+  const ofServices = stated.map(({ facts, plans }) => ({
+    name: facts.name,
+    records: leadingTo(facts.name, model.fleet.names, claimRecords(facts, plans)),
+  }));
   const named = stated.map((one) => {
     const overlay = model.fleet.overlay && planOverlay(model.fleet.overlay, one.facts, one.site);
     return {
@@ -69,11 +73,10 @@ export function planFleet(model: Model): FleetPlan {
       records: recordsAt(one, overlay, model.fleet.names),
     };
   });
-  const all = named.flatMap(({ records }) => records);
   const planned = named.map((one) =>
     planSite(one, model, {
-      known: names,
-      all,
+      known: viewFrom(one.stated.site, ofServices),
+      all: viewFrom(one.stated.site, named),
       published: namesToPublish(one.name, model.fleet.names, named),
     }),
   );
@@ -97,7 +100,8 @@ export function planFleet(model: Model): FleetPlan {
     ...checkNodeNetworks(model),
     ...checkLabels(model),
     ...planned.flatMap((one) => one.findings),
-    ...checkClaims(sites, model.fleet.names),
+    ...checkClaims(sites, model.fleet.names, isReusedIn(model)),
+    ...checkReusedRanges(model, sites),
     ...checkSharedNames(model.fleet, sites),
     ...checkLeaders(sites),
     ...checkNames(sites),

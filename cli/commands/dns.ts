@@ -6,7 +6,7 @@ import { dnsFormats } from "../lib/dns/formats.ts";
 export const command = declare({
   name: "dns",
   summary: "prints the DNS records of all sites, as a name server or a router takes them",
-  notes: "The zone is the fleet's: it is the same for each site.",
+  notes: "The zone is the fleet's: it is the same for each site, unless their networks have the same range.",
   arguments: {},
   options: {
     config,
@@ -18,6 +18,10 @@ export const command = declare({
       ]),
       "files",
     ),
+    site: {
+      ...text("site", "where the name server is, if sites have networks with the same range"),
+      completes: "sites",
+    },
     zone: text("name", "another zone than the fleet's own, such as 20.0.10.in-addr.arpa"),
     before: file("the zone file that this one replaces: its serial is raised if records changed"),
   },

@@ -60,8 +60,11 @@ pods-and-services:
     fix: change `kubernetes.serviceCidr` or `kubernetes.clusterCidr`
 
 sites:
-  base: two-sites
+  base: tailscale-without-layer-2
   edit:
+  - file: Pulumi.home.yaml
+    replace: 'overlay: 10.147.17.11'
+    with: "overlay: 10.147.17.11\n        subnetRoutes: [lan]"
   - file: Pulumi.cabin.yaml
     replace: |2
           networks:

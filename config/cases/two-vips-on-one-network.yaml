@@ -92,7 +92,7 @@ one-address-for-two-sites:
     fix: set `kubernetes.api.address` to an address on a network that only this site has
 
 shared-network:
-  base: two-sites
+  base: joined-by-routers
   edit:
   - file: Pulumi.cabin.yaml
     replace: |2
@@ -122,7 +122,7 @@ shared-network:
     fix: change `networks.shared.cidr` here or in Pulumi.home.yaml
   - rule: two-vips-on-one-network
     file: Pulumi.cabin.yaml
-    line: 24
+    line: 22
     path: kubernetes.api.address
     value: '"10.5.0.6"'
     problem: '"10.5.0.6" (the API address of cabin) is on 10.5.0.0/24, where the API address of home is announced by ARP too'

@@ -18,6 +18,7 @@ import {
 import { overlayCidr } from "@isthmus/overlay";
 import { fleetFile } from "../files.ts";
 import type { Model, SiteModel } from "../load.ts";
+import { isReusedIn } from "../reused-ranges.ts";
 import { defineRule } from "../rules.ts";
 
 export const addressOutsideNetworkRule = defineRule({
@@ -78,7 +79,7 @@ export function checkAddresses(model: Model): Finding[] {
   const held = [...model.sites.flatMap((site) => heldBySite(site)), ...givenByController(model)];
   return [
     ...model.sites.flatMap((site) => outsideNetworks(site, model)),
-    ...clashes(held),
+    ...clashes(held, isReusedIn(model)),
     ...twoVipsOnOneNetwork(model),
   ];
 }
@@ -137,8 +138,10 @@ function apiVip(site: SiteModel): Held[] {
   return [holds(`the API address of ${site.name}`, api.address, below(site.from, "kubernetes", "api", "address"))];
 }
 
-/** Findings for entries of `held` that share an address, reported at the later one. */
-export function clashes(held: readonly Held[]): Finding[] {
+const fileOf = ({ at }: Held): string | undefined => at.split("#")[0];
+
+/** Findings for entries of `held` that share an address, reported at the later one. One that is reused may be held once at each site. */
+export function clashes(held: readonly Held[], isReused: (address: string) => boolean = () => false): Finding[] {
   const inOrder = held
     .map((one, place) => ({ ...one, place }))
     .sort((a, b) => compareAddresses(a.range.first, b.range.first) || a.place - b.place);
@@ -146,6 +149,7 @@ export function clashes(held: readonly Held[]): Finding[] {
     const findings: Finding[] = [];
     for (const b of inOrder.slice(index + 1)) {
       if (compareAddresses(b.range.first, a.range.last) > 0) break;
+      if (fileOf(a) !== fileOf(b) && isReused(b.range.first.toString())) continue;
       if (overlap(a.range, b.range))
         findings.push(clash(...(a.place < b.place ? ([a, b] as const) : ([b, a] as const))));
     }
@@ -221,13 +225,15 @@ export function poolPlace(pool: Pool, at: SourcePath, networks: readonly string[
 }
 
 /** A VIP answers by ARP: two clusters on one network would answer for one another's machines. */
-function twoVipsOnOneNetwork({ fleet, sites }: Model): Finding[] {
+function twoVipsOnOneNetwork(model: Model): Finding[] {
+  const { fleet, sites } = model;
+  const isReused = isReusedIn(model);
   const overlay = overlayCidr(fleet.overlay);
   const networks = [
     ...sites.flatMap((site) => Object.values(site.networks).map((network) => network.cidr)),
     ...(overlay === undefined ? [] : [overlay]),
   ];
-  const vips = sites.flatMap(apiVip);
+  const vips = sites.flatMap(apiVip).filter(({ text }) => !isReused(text));
   return vips.flatMap((vip, index) => {
     const others = vips.slice(0, index);
     const shared = unique(networks).filter((cidr) => contains(cidrRange(cidr), vip.text));

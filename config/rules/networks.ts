@@ -15,6 +15,7 @@ import {
 import { overlayCidr } from "@isthmus/overlay";
 import { fleetFile } from "../files.ts";
 import type { Model, SiteModel } from "../load.ts";
+import { mayReuseRanges } from "../reused-ranges.ts";
 import { defineRule } from "../rules.ts";
 import { addressOutsideNetworkRule } from "./addresses.ts";
 
@@ -49,8 +50,10 @@ interface NamedCidr {
   readonly what: string;
   readonly cidr: string;
   readonly at: SourcePath;
-  /** Networks of different sites that are never routed to one another may overlap: only those of one scope are compared. */
-  readonly scope: string;
+  /** Absent: it is routed to every site. */
+  readonly site?: string;
+  /** Networks of two sites may overlap if both are inside a cluster, or both are local. */
+  readonly kind?: "cluster" | "local";
 }
 
 /** Networks are written with their first address, do not overlap, and contain their gateway. */
@@ -64,29 +67,44 @@ export function checkNetworks(model: Model): Finding[] {
   ];
 }
 
-/** Networks that machines are in: routed through the overlay, so all of them must differ. */
+/** Networks that machines are in: local to their site where an overlay joins the sites and no node routes them into it. */
 function fleetNetworks({ fleet, sites }: Model): NamedCidr[] {
   const lans = sites.flatMap((site) =>
     Object.entries(site.networks).map(([name, network]) => ({
       what: `network ${name} of ${site.name}`,
       cidr: network.cidr,
       at: below(site.from, "networks", name, "cidr"),
-      scope: "fleet",
+      ...(mayReuseRanges({ fleet }) && !isRouted(name, site) ? ({ site: site.name, kind: "local" } as const) : {}),
     })),
   );
   const overlay = overlayCidr(fleet.overlay);
   if (overlay === undefined) return lans;
   const at: SourcePath = `${fleetFile}#/overlay/cidr`;
-  return [{ what: "the overlay", cidr: overlay, at, scope: "fleet" }, ...lans];
+  return [{ what: "the overlay", cidr: overlay, at }, ...lans];
 }
+
+const isRouted = (network: string, { nodes }: SiteModel): boolean =>
+  nodes.some(({ subnetRoutes = [] }) => subnetRoutes.includes(network));
 
 /** Networks inside a cluster: they must differ from what its machines can reach, not from another site's clusters. */
 function clusterNetworks(site: SiteModel): NamedCidr[] {
   const { clusterCidr, serviceCidr } = site.kubernetes;
   const at = (key: string): SourcePath => below(site.from, "kubernetes", key);
   return [
-    { what: `the pod network of ${site.name}`, cidr: clusterCidr, at: at("clusterCidr"), scope: site.name },
-    { what: `the service network of ${site.name}`, cidr: serviceCidr, at: at("serviceCidr"), scope: site.name },
+    {
+      what: `the pod network of ${site.name}`,
+      cidr: clusterCidr,
+      at: at("clusterCidr"),
+      site: site.name,
+      kind: "cluster",
+    },
+    {
+      what: `the service network of ${site.name}`,
+      cidr: serviceCidr,
+      at: at("serviceCidr"),
+      site: site.name,
+      kind: "cluster",
+    },
   ];
 }
 
@@ -100,7 +118,7 @@ function hostBits({ what, cidr, at }: NamedCidr): Finding[] {
 function overlaps(networks: readonly NamedCidr[]): Finding[] {
   return networks.flatMap((a, index) =>
     networks.slice(index + 1).flatMap((b) => {
-      const compared = a.scope === b.scope || a.scope === "fleet" || b.scope === "fleet";
+      const compared = a.site === b.site || a.kind !== b.kind;
       if (!compared || !overlap(cidrRange(a.cidr), cidrRange(b.cidr))) return [];
       const problem = `"${b.cidr}" (${b.what}) overlaps "${a.cidr}" (${a.what})`;
       const fix = `change ${eitherKey(b.at, a.at)}`;

@@ -51,7 +51,11 @@ export interface PlannedSite {
 }
 
 /** Addresses of services are in their pool, and unique in the fleet; so are names of routes, addresses and machines. */
-export function checkClaims(sites: readonly PlannedSite[], shared?: Fleet["names"]): Finding[] {
+export function checkClaims(
+  sites: readonly PlannedSite[],
+  shared?: Fleet["names"],
+  isReused?: (address: string) => boolean,
+): Finding[] {
   const held = sites.flatMap(({ facts, services }) =>
     services.flatMap((plan) =>
       claimsOf("loadBalancer", plan.claims).flatMap(({ id, ask: { address }, from }) =>
@@ -59,7 +63,12 @@ export function checkClaims(sites: readonly PlannedSite[], shared?: Fleet["names
       ),
     ),
   );
-  return [...sites.flatMap(outsidePools), ...clashes(held), ...sites.flatMap(portsTwice), ...namesTwice(sites, shared)];
+  return [
+    ...sites.flatMap(outsidePools),
+    ...clashes(held, isReused),
+    ...sites.flatMap(portsTwice),
+    ...namesTwice(sites, shared),
+  ];
 }
 
 /** A NodePort is one of the whole cluster, whatever the network on which it is meant. */

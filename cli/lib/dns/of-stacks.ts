@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { SiteRecords } from "../../../plan/dns-view.ts";
 import type { FleetPlan } from "../../../plan/plans.ts";
 import { leadingTo } from "../../../plan/shared-names.ts";
 import { MissingError } from "../exit.ts";
@@ -14,7 +15,7 @@ const outputs = z.looseObject({
 
 /** What runs, as the stacks' outputs have it; `notes` say whose names are not there, and why. */
 export interface RunningNames {
-  readonly records: readonly PlainRecord[];
+  readonly sites: readonly SiteRecords<PlainRecord>[];
   readonly notes: readonly string[];
 }
 
@@ -25,12 +26,17 @@ export async function namesOfStacks(config: string, { model, sites }: FleetPlan)
   const found = await Promise.all(
     sites.map(async ({ facts: { name: site } }) => {
       const up = `pulumi up --stack ${site}`;
-      if (!there.includes(site)) return { records: [], notes: [`There is no stack ${site}: its names are left out.`] };
+      if (!there.includes(site))
+        return { name: site, records: [], notes: [`There is no stack ${site}: its names are left out.`] };
       const words = ["stack", "output", "--json", "--stack", site];
       const { dnsRecords } = outputs.parse(JSON.parse(await pulumi(config, words)));
       if (dnsRecords === undefined)
-        return { records: [], notes: [`The stack ${site} has no names yet, and they are left out. Run: ${up}`] };
-      return { records: leadingTo(site, names, dnsRecords), notes: [] };
+        return {
+          name: site,
+          records: [],
+          notes: [`The stack ${site} has no names yet, and they are left out. Run: ${up}`],
+        };
+      return { name: site, records: leadingTo(site, names, dnsRecords), notes: [] };
     }),
   );
   const records = found.flatMap((one) => one.records);
@@ -38,7 +44,7 @@ export async function namesOfStacks(config: string, { model, sites }: FleetPlan)
   if (records.length === 0) throw new MissingError(notes.join("\n"));
   const nowhere = Object.keys(names ?? {}).filter((name) => !records.some((record) => record.name === name));
   return {
-    records,
+    sites: found,
     notes: [
       ...notes,
       ...nowhere.map((name) => `${name} leads nowhere yet: the site that it follows needs its \`up\`.`),

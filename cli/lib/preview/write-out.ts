@@ -2,6 +2,7 @@ import { existsSync, lstatSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { toMarkdown } from "@isthmus/availability";
 import { toYaml } from "@isthmus/core";
+import { recordsBySite, viewFrom } from "../../../plan/dns-view.ts";
 import type { FleetPlan, SitePlan } from "../../../plan/plans.ts";
 import { toSarif } from "../../../policy/reports/sarif.ts";
 import { resolve } from "../../../program/resolve.ts";
@@ -23,14 +24,14 @@ export function writeOut(directory: string, document: PreviewDocument, fleet: Fl
   fillFolders(
     plans.map((plan) => {
       const folder = join(directory, plan.facts.name);
-      return { folder, files: new Map([...siteFiles(plan, document, fleet), ...dnsFiles(fleet, folder)]) };
+      return { folder, files: new Map([...siteFiles(plan, document, fleet), ...dnsFiles(plan, fleet, folder)]) };
     }),
   );
 }
 
 /** Of all sites, whichever is shown: the zone is the fleet's, and a name server answers from one file of it. */
-function dnsFiles(fleet: FleetPlan, folder: string): Files {
-  const records = fleet.sites.flatMap((plan) => plan.dnsRecords);
+function dnsFiles({ site }: SitePlan, fleet: FleetPlan, folder: string): Files {
+  const records = viewFrom(site, recordsBySite(fleet));
   const before = (file: string): string | undefined => {
     const former = join(folder, "dns", file);
     return existsSync(former) && lstatSync(former).isFile() ? readFileSync(former, "utf8") : undefined;

@@ -77,6 +77,12 @@ export class OverlayLab {
       await masqueradePods((args) => this.exec(node, ["iptables", "-w", ...args]), "10.52.0.0/16");
     }
     await this.#joinOverlay("cabin-1", "10.147.17.21");
+    // Its own network has the range of the one at home, and it has the address of a node there.
+    await this.#ip("cabin-1", [
+      "link add lan type bridge",
+      "link set lan up",
+      `addr add ${lanAddress("home-1")}/24 dev lan`,
+    ]);
     await this.#ip("between", [`link add l-cabin-2 type veth peer name lan netns ${this.#name("cabin-2")}`]);
     await this.#ip("between", ["link set l-cabin-2 up"]);
     await this.#ip("cabin-2", ["link set lan up", "addr add 10.1.20.12/24 dev lan", "route add default via 10.1.20.1"]);
