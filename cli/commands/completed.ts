@@ -3,6 +3,7 @@ import { command as alert } from "./alert.ts";
 import { command as bench } from "./bench.ts";
 import { command as writeCase } from "./case.ts";
 import { command as charts } from "./charts.ts";
+import { command as controller } from "./controller.ts";
 import { command as destroy } from "./destroy.ts";
 import { command as diff } from "./diff.ts";
 import { command as dns } from "./dns.ts";
@@ -31,6 +32,7 @@ export const completed: readonly Verb[] = [
   doctor,
   status,
   alert,
+  controller,
   dns,
   router,
   snapshot,

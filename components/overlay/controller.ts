@@ -31,6 +31,8 @@ export class Controller extends ComponentResource {
         ...onMachine(node, lookUp(machines, node, "machine"), privateKey),
         script: identityScript,
         parameters: installation,
+        // A controller that moves takes its id along: two machines then have other ones.
+        rerunOn: plan.node,
       };
       const { stdout } = new RemoteScript(`${name}-${node}`, call, scripted);
       return unsecret(stdout).apply((text) => ({ site, node, id: printed("id", text) }));

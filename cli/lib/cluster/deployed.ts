@@ -42,11 +42,10 @@ export async function secretsInFile(
 }
 
 /** A site of the stack files. */
-export function declaredSite({
-  config,
-  site,
-}: StackAt): Pick<SitePlan, "cluster" | "site" | "services"> & Pick<Model, "sources"> {
-  const { model, sites } = fleetOrRefuse(config);
+export function declaredSite(
+  { config, site }: StackAt,
+  { model, sites } = fleetOrRefuse(config),
+): Pick<SitePlan, "cluster" | "site" | "services"> & Pick<Model, "sources"> {
   const found = sites.find(({ facts }) => facts.name === site);
   if (found !== undefined) return { ...found, sources: model.sources };
   throw new UsageError(`There is no site "${site}"; there are: ${sites.map(({ facts }) => facts.name).join(", ")}.`);

@@ -16,3 +16,6 @@ export const identityScript = zerotier("zerotier-identity");
 
 /** Has the controller on a machine carry the fleet's network. */
 export const controllerScript = zerotier("zerotier-controller");
+
+/** The steps by which a controller is backed up and moved. */
+export const moveScript = zerotier("zerotier-move");

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# shellcheck disable=SC2034,SC2154 # parts of a script are joined, and parameters come before: see scripts.ts
+# shellcheck disable=SC2034,SC2153,SC2154 # parts of a script are joined, and parameters come before: see scripts.ts
 # Has the controller on this host carry the fleet's network, and lets in exactly the fleet's machines. Whom people let in stays.
 # https://docs.zerotier.com/service/v1#tag/controller
 OURS=isthmus/
@@ -77,10 +77,12 @@ need curl systemctl
 # It would leave out the last ones without a word: ZT_MAX_NETWORK_RULES in include/ZeroTierOne.h.
 rules=$({ grep -oE '"type":"(MATCH|ACTION)_' || true; } <<<"$SETTINGS" | wc -l)
 [ "$rules" -le 1024 ] || fail "the ports on the overlay need $rules entries of flow rules, and a controller takes 1024" 'offer fewer ports on the overlay: reach.network of services'
-install_zerotier
-start_zerotier
-api GET controller >/dev/null 2>&1 || fail "the ZeroTier on $NODE has no controller" \
-  'install a build that has one there: zerotier-one 1.14.2, or a later one that is made with ZT_NONFREE=1; Isthmus leaves it as it is'
+# It would make a new network, and every machine would leave the one that phones and laptops are in.
+if [ -e "$MOVED" ]; then
+  read -r _ site node <"$MOVED"
+  fail "the controller has moved from $NODE to $node" "set overlay.controller in Pulumi.yaml to { site: $site, node: $node }"
+fi
+start_controller
 find_network
 look_around
 step "let in ${#PLACES[@]} machines"

@@ -3,6 +3,8 @@
 # ZeroTier's daemon on this host, and its API, which answers nobody else: https://docs.zerotier.com/service/v1
 HOME_FOLDER=/var/lib/zerotier-one
 INSTALLED="$RECORD/zerotier.version"
+# "id site node" of a controller that was here, and where it went.
+MOVED="$RECORD/zerotier.moved"
 KEYRING=/etc/apt/keyrings/isthmus-zerotier.asc
 SOURCE_LIST=/etc/apt/sources.list.d/isthmus-zerotier.list
 
@@ -79,4 +81,11 @@ start_zerotier() {
     ISTHMUS_UNIT=''
   fi
   ID=$(api GET status | json address)
+}
+
+start_controller() {
+  install_zerotier
+  start_zerotier
+  api GET controller >/dev/null 2>&1 || fail "the ZeroTier on $NODE has no controller" \
+    'install a build that has one there: zerotier-one 1.14.2, or a later one that is made with ZT_NONFREE=1; Isthmus leaves it as it is'
 }

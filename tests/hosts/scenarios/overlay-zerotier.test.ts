@@ -1,14 +1,16 @@
 /** Machines that join a ZeroTier network whose controller is one of them, over a stand-in for its daemon: tests/kits/overlay/zerotier-one.py. */
 import assert from "node:assert/strict";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, statSync, truncateSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { overlaySchema, planController, planJoin, type OverlaySettings } from "@isthmus/overlay";
 import { renderCommand, renderInput, type Parameters, type Script } from "@isthmus/remote/script";
+import { backUpController, moveController, type Move } from "../../../cli/lib/controller/move.ts";
 import { controllerScript, identityScript, joinScripts } from "../../../components/overlay/scripts/scripts.ts";
 import { inOrder } from "../../kits/in-order.ts";
 import { createLab, requireHosts, type Lab } from "../../kits/lab/hosts.ts";
+import { realZerotier, rootFiles, startRoot } from "../../kits/overlay/real-zerotier.ts";
 import { packZerotier, type ZerotierSource } from "../../kits/overlay/zerotier-packages.ts";
 
 const addresses = { "home-1": "10.147.17.11", "cabin-1": "10.147.17.21" } as const;
@@ -32,7 +34,9 @@ describe("machines that join a ZeroTier network", function () {
   before(async function () {
     requireHosts(this);
     source = packZerotier(folder);
-    lab = await createLab(["home-1", "cabin-1"], source.files);
+    const roots = realZerotier === undefined ? [] : ["root"];
+    lab = await createLab(["home-1", "cabin-1", ...roots], [...source.files, ...rootFiles]);
+    for (const root of roots) await startRoot(lab.host(root), [lab.host("home-1"), lab.host("cabin-1")]);
   });
   after(async () => {
     await (lab as Lab | undefined)?.destroy();
@@ -147,15 +151,41 @@ describe("machines that join a ZeroTier network", function () {
     ]);
   });
 
-  it("go on with a controller that was moved to another machine as the guide says", async () => {
-    const guide = readFileSync("docs/guide/overlay.md", "utf8");
-    const blocks = guide.slice(guide.indexOf("### Back up the controller")).matchAll(/```sh\n(.+?)```/gs);
-    const [backUp = "", first = "", second = ""] = [...blocks].map(([, text = ""]) => text.replaceAll("sudo ", ""));
-    const [from, to] = [lab.host("home-1"), lab.host("cabin-1")];
-    await from.ok(backUp.replace("ssh pi-1 ", ""));
-    const file = await from.ok("base64 -w0 controller.tgz");
-    await from.ok(`set -e\n${first}`);
-    await to.ok(`set -e\necho ${file} | base64 -d > controller.tgz\n${second}`);
+  const file = join(folder, "controller.tgz");
+  const end = (node: Name) => ({
+    site: node.split("-")[0] ?? "",
+    node,
+    access: { hosts: { [node]: { ...lab.host(node).connection, name: node } }, servers: [], machines: {}, secrets: {} },
+  });
+  const move = (changes: Partial<Move> = {}): Promise<void> =>
+    moveController({ from: end("home-1"), to: end("cabin-1"), file, say: () => undefined, ...changes });
+
+  it("keep their controller where a backup is damaged, or the new machine controls a network itself", async () => {
+    const before = await records();
+    await assert.rejects(backUpController(end("cabin-1"), file), /cabin-1 controls no network/);
+    await backUpController(end("home-1"), file);
+    assert.equal(statSync(file).mode & 0o777, 0o600);
+    truncateSync(file, statSync(file).size - 20);
+    await assert.rejects(move({ from: undefined }), /the file is no whole backup of a controller/);
+    const other = "/var/lib/zerotier-one/controller.d/network/0123456789abcdef.json";
+    await lab.host("cabin-1").ok(`install -D /dev/null ${other}`);
+    await assert.rejects(move(), /cabin-1 controls the network 0123456789abcdef/);
+    await lab.host("cabin-1").ok(`rm ${other}`);
+    assert.equal(await records(), before);
+  });
+
+  it("go on with a controller that was moved to another machine, by a run that was cut off and two more", async () => {
+    const to = lab.host("cabin-1");
+    const cutOff = (text: string): void => {
+      if (text.startsWith("Starting")) throw new Error("cut off");
+    };
+    await assert.rejects(move({ say: cutOff }), /cut off/);
+    await move();
+    await move();
+    assert.deepEqual(await controlled(), [
+      "because: the controller has moved from home-1 to cabin-1",
+      "to fix: set overlay.controller in Pulumi.yaml to { site: cabin, node: cabin-1 }",
+    ]);
 
     const moved = settings({ controller: { site: "cabin", node: "cabin-1" } });
     // At its site first, which knows of the other what that told before.
@@ -165,7 +195,7 @@ describe("machines that join a ZeroTier network", function () {
     ids.delete("home-1");
     assert.deepEqual(await controlled("cabin-1"), [`network=${network}`]);
     const member = `/var/lib/zerotier-one/controller.d/network/${network}/member/${replaced}.json`;
-    assert.match(await to.ok(`cat ${member}`), /"authorized": false/, "who had its place is put out");
+    assert.match(await to.ok(`cat ${member}`), /"authorized": ?false/, "who had its place is put out");
     assert.deepEqual(await joined("cabin-1", { overlay: moved }), joinedAs("10.147.17.21"));
     assert.equal((await joined("home-1", { overlay: moved }))[0], "state=waits");
     assert.notEqual(ids.get("home-1"), former);

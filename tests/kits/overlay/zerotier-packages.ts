@@ -6,6 +6,7 @@ import { join } from "node:path";
 
 import { zerotierVersion } from "@isthmus/overlay";
 import type { SharedFile } from "../lab/hosts.ts";
+import { realZerotier } from "./real-zerotier.ts";
 
 const unit = `[Unit]
 Description=ZeroTier One
@@ -40,7 +41,10 @@ export function packZerotier(folder: string): ZerotierSource {
   write("package/DEBIAN/control", control);
   write("package/etc/systemd/system/zerotier-one.service", unit);
   mkdirSync(join(folder, "package/usr/sbin"), { recursive: true });
-  copyFileSync(join(import.meta.dirname, "zerotier-one.py"), join(folder, "package/usr/sbin/zerotier-one"));
+  copyFileSync(
+    realZerotier ?? join(import.meta.dirname, "zerotier-one.py"),
+    join(folder, "package/usr/sbin/zerotier-one"),
+  );
   chmodSync(join(folder, "package/usr/sbin/zerotier-one"), 0o755);
   run("dpkg-deb", "--root-owner-group", "-Znone", "-b", "package", "one.deb");
   const digest = (text: Buffer | string): string => createHash("sha256").update(text).digest("hex");
