@@ -6,7 +6,10 @@ overlay:
   from: [fleet: overlay.controller]
 overlay-controller:
   says: ztnet's controller at site A
-  waits-for: a command that moves the overlay's controller
+  shows: sites."site-a".resources[?type=='isthmus:overlay:Controller']
+  from: [fleet: overlay.controller]
+  needs: [overlay]
+  differs: ZeroTier's own controller, without ztnet's web pages. `npx isthmus controller` backs it up and moves it to site B.
 flow-rules:
   says: ZeroTier's flow rules
   shows: contains(sites."site-a".overlayRules, 'ipdest 10.147.17.10/32 and dport 30010;')

@@ -124,6 +124,19 @@ describe("machines that join a ZeroTier network", function () {
     assert.deepEqual(await joined("cabin-1"), joinedAs("10.147.17.21"));
   });
 
+  // The stand-in carries no packets.
+  if (realZerotier !== undefined)
+    it("reach the ports that the flow rules name, and no other", async () => {
+      const ask = (port: number, tries: number): string =>
+        `curl -sS --max-time 3 --retry ${tries} --retry-delay 1 --retry-all-errors http://${addresses["home-1"]}:${port}/`;
+      for (const port of [30_049, 30_050]) {
+        await lab.host("home-1").ok(`setsid -f python3 -m http.server ${port} </dev/null >/dev/null 2>&1`);
+        await lab.host("home-1").ok(ask(port, 10));
+      }
+      await lab.host("cabin-1").ok(ask(30_049, 10));
+      await assert.rejects(lab.host("cabin-1").ok(ask(30_050, 1)), /\(28\)/);
+    });
+
   it("are taken up by a second run, which changes nothing, also while the controller is away", async () => {
     const before = await records();
     await controlled();

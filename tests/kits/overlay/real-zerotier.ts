@@ -14,6 +14,7 @@ export async function startRoot(root: Host, members: readonly Host[]): Promise<v
   const home = "mkdir -p /var/lib/zerotier-one && cd /var/lib/zerotier-one";
   const settings = JSON.stringify({ settings: { portMappingEnabled: false } });
   const planet = await root.ok(`set -e; ${home}
+    chmod +x /srv/root/*
     /srv/root/zerotier-idtool generate identity.secret identity.public >&2
     /srv/root/zerotier-idtool initmoon identity.public |
       jq '.worldType = "planet" | .roots[0].stableEndpoints = ["${root.address}/9993"]' >world.json
