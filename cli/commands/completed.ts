@@ -8,6 +8,7 @@ import { command as destroy } from "./destroy.ts";
 import { command as diff } from "./diff.ts";
 import { command as dns } from "./dns.ts";
 import { command as doctor } from "./doctor.ts";
+import { command as image } from "./image.ts";
 import { command as init } from "./init.ts";
 import { command as pins } from "./pins.ts";
 import { command as policy } from "./policy.ts";
@@ -26,6 +27,7 @@ export const completed: readonly Verb[] = [
   init,
   preview,
   diff,
+  image,
   policy,
   charts,
   pins,

@@ -21,4 +21,4 @@ fi
 flock -u 9
 
 "$cache/$actionlint/actionlint"
-"$cache/$zizmor/bin/zizmor" --offline --quiet .github/workflows
+"$cache/$zizmor/bin/zizmor" --offline --quiet .github/workflows .github/actions
