@@ -41,7 +41,9 @@ const state = z.strictObject({
   passphraseAt: z
     .array(z.string().min(1))
     .min(2, 'at least two places, not both at one site, such as ["password manager", "paper in the safe"]')
-    .describe("Where PULUMI_CONFIG_PASSPHRASE is kept. Without it the state cannot be read."),
+    .describe(
+      "Where PULUMI_CONFIG_PASSPHRASE is kept; write a service of the fleet as SITE/NAME. Without it the state cannot be read.",
+    ),
 });
 
 /** Facts that all sites share: `isthmus:fleet` in Pulumi.yaml. */

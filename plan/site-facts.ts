@@ -1,11 +1,22 @@
-import { below, unique, type PeerFacts, type SiteFacts, type SiteNetwork, type SnapshotFacts } from "@isthmus/core";
-import { longestPause, oldestSnapshot } from "@isthmus/k3s";
+import { backupDashboards } from "@isthmus/apps";
+import {
+  below,
+  longestPause,
+  oldestSnapshot,
+  unique,
+  type PeerFacts,
+  type SiteFacts,
+  type SiteNetwork,
+  type SnapshotFacts,
+} from "@isthmus/core";
 import type { Model, SiteModel } from "../config/load.ts";
 import type { SiteStatement } from "./plans.ts";
 
 /** A site as services and rules see it: its settings without the parts that only machines need. */
 export function siteFacts(site: SiteModel, model: Model): SiteFacts {
   const domainOf = (name: string): string => `${name}.${model.fleet.domain}`;
+  // Two instances of a service are told of by the same rules, unless these name what is theirs.
+  const alerts = unique(site.services.flatMap(({ service, ...instance }) => service.alerts?.(instance) ?? []));
   return {
     name: site.name,
     domain: domainOf(site.name),
@@ -28,9 +39,11 @@ export function siteFacts(site: SiteModel, model: Model): SiteFacts {
     peers: model.sites
       .filter(({ name }) => name !== site.name)
       .map(({ name, nodes }) => ({ name, domain: domainOf(name), nodes: nodesOnOverlay(nodes) })),
-    // Two instances of a service are told of by the same rules, unless these name what is theirs.
-    alerts: unique(site.services.flatMap(({ service, ...instance }) => service.alerts?.(instance) ?? [])),
-    dashboards: unique(site.services.flatMap(({ service }) => service.dashboard ?? [])),
+    alerts,
+    dashboards: [
+      ...unique(site.services.flatMap(({ service }) => service.dashboard ?? [])),
+      ...backupDashboards(alerts),
+    ],
     namespaces: unique(site.services.map(({ namespace }) => namespace)).toSorted(),
   };
 }

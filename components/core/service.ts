@@ -269,7 +269,7 @@ export interface Service<Args = unknown> {
   /** What of its charts and objects goes beyond ordinary work, with the reasons. Absent: nothing. */
   privileges?(context: ServiceContext<Args>): Privileges;
   /** What a person is told of it where somebody measures: rules over what the site is measured by. Default: nothing. */
-  alerts?(context: Pick<ClaimContext<Args>, "namespace" | "args">): readonly Alert[];
+  alerts?(context: Pick<ClaimContext<Args>, "instance" | "namespace" | "args">): readonly Alert[];
   /** What people may look at of it where somebody measures, of all its instances. Absent: nothing. */
   readonly dashboard?: Dashboard;
   /** What is known of its charts beyond what they render. Default: nothing. */

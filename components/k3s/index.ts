@@ -84,7 +84,6 @@ export {
   type RotationRequest,
 } from "./operations/rotation.ts";
 export { k3sSettings, type K3sSettings, type K3sSettingsInput } from "./settings/schema.ts";
-export { longestPause, oldestSnapshot } from "./settings/schedule.ts";
 export { scripts } from "./scripts/scripts.ts";
 export { clusterUpkeep, type ClusterUpkeep } from "./resources/upkeep.ts";
 export { knownVersions } from "./settings/versions.ts";

@@ -22,6 +22,14 @@ const passphraseAtOnePlaceRule = defineRule({
   needsWhole: [],
 });
 
+const keyInsideRule = defineRule({
+  id: "key-in-what-it-opens",
+  severity: "critical",
+  summary: "The keys to the backups have a copy outside the services that would need restoring.",
+  fix: "Add a place outside the fleet to `state.passphraseAt`, or set `state.copyAt` to one.",
+  docs: "docs/guide/backups.md",
+});
+
 const at = (key: string): SourcePath => `${fleetFile}#/state/${key}`;
 
 /** Losing one site loses neither the state nor its passphrase. */
@@ -50,5 +58,36 @@ export function checkState({ fleet, sites }: Model): Finding[] {
       fix: "add another place to `state.passphraseAt`, one that is not lost together with the first",
     });
   }
-  return findings;
+  return [...findings, ...keysInside({ fleet, sites })];
+}
+
+/** The passphrase opens the stack's secrets, restic's passwords among them; the state has the keys of Vault, Sealed Secrets and etcd. */
+function keysInside({ fleet: { state }, sites }: Pick<Model, "fleet" | "sites">): Finding[] {
+  const services = sites.flatMap((site) =>
+    site.services.flatMap(({ instance, service }) =>
+      ["external", "offsite"].includes(service.name) ? [] : [instance, `${site.name}/${instance}`],
+    ),
+  );
+  const kept = [
+    {
+      what: "passphrase",
+      key: "passphraseAt",
+      places: state.passphraseAt,
+      fix: "add a place outside the fleet to `state.passphraseAt`, such as paper in a safe",
+    },
+    {
+      what: "state",
+      key: "standsAt",
+      places: [state.standsAt, state.copyAt ?? []].flat(),
+      fix: "name a place outside the fleet in `state.copyAt`",
+    },
+  ];
+  return kept
+    .filter(({ places }) => places.every((place) => services.includes(place.toLowerCase())))
+    .map(({ what, key, places, fix }) => ({
+      rule: keyInsideRule.id,
+      at: at(key),
+      problem: `the ${what} is only kept in ${places.join(" and ")}, which cannot be restored without it`,
+      fix,
+    }));
 }

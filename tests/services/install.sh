@@ -17,6 +17,8 @@ age=1.3.1
 valkey=9.1.0
 # renovate: datasource=conda depName=conda-forge/coredns
 coredns=1.8.4
+# renovate: datasource=conda depName=conda-forge/restic
+restic=0.18.1
 # renovate: datasource=go depName=tailscale.com
 tailscale=v1.102.5
 
@@ -28,13 +30,14 @@ sops_folder=$cache/sops-$sops
 age_folder=$cache/age-$age
 valkey_folder=$cache/valkey-$valkey
 coredns_folder=$cache/coredns-$coredns
+restic_folder=$cache/restic-$restic
 tailscale_folder=$cache/tailscale-$tailscale
 
 case ${1:-} in
   where)
     printf '%s %s\n' minio "$minio_folder" mc "$mc_folder" vault "$openbao_folder" \
       sops "$sops_folder" age-keygen "$age_folder" valkey-server "$valkey_folder" tailscaled "$tailscale_folder" \
-      coredns "$coredns_folder"
+      coredns "$coredns_folder" restic "$restic_folder"
     exit
     ;;
   "") ;;
@@ -91,5 +94,6 @@ conda "valkey-server=$valkey" "$valkey_folder" bin/valkey-server bin/valkey-cli 
 conda "coredns=$coredns" "$coredns_folder" bin/coredns
 conda "minio-server=$minio" "$minio_folder" bin/minio
 conda "minio-client=$mc" "$mc_folder" bin/mc
+conda "restic=$restic" "$restic_folder" bin/restic
 conda "go-sops=$sops" "$sops_folder" bin/sops
 conda "age=$age" "$age_folder" bin/age-keygen

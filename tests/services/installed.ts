@@ -11,6 +11,7 @@ const scripts = {
   "age-keygen": "services/install.sh",
   "valkey-server": "services/install.sh",
   coredns: "services/install.sh",
+  restic: "services/install.sh",
   tailscaled: "services/install.sh",
   cyclonus: "control-plane/install.sh",
   "kube-router": "control-plane/install.sh",

@@ -1,6 +1,6 @@
-import { oldestSnapshot, type ClusterPlan } from "@isthmus/k3s";
+import type { ClusterPlan } from "@isthmus/k3s";
 import { z } from "zod";
-import { isthmus } from "@isthmus/core";
+import { isthmus, oldestSnapshot } from "@isthmus/core";
 
 /**
  * k3s' record of a snapshot: `ToETCDSnapshotFile` in pkg/etcd/snapshot/types.go of k3s-io/k3s. One of an upload, done or failed, has

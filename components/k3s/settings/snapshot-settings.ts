@@ -1,6 +1,6 @@
+import { isSchedule, longestPause } from "@isthmus/core";
 import { z } from "zod";
 import { certificates } from "./certificates.ts";
-import { isSchedule, longestPause } from "./schedule.ts";
 
 /** Server and agent tokens, by generation. */
 export const tokens = z

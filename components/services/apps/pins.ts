@@ -10,3 +10,14 @@ export const charts = {
     repository: "https://nvidia.github.io/k8s-device-plugin",
   },
 } as const satisfies Readonly<Record<string, ChartPin>>;
+
+/** Images of backup jobs. Those of databases are the same as their servers', since pg_dump refuses a server newer than itself. */
+export const images = {
+  // Alpine with jq: https://github.com/restic/restic/blob/v0.18.1/docker/Dockerfile.release
+  // renovate: datasource=docker depName=docker.io/restic/restic
+  restic: "docker.io/restic/restic:0.18.1",
+  // renovate: datasource=docker depName=ghcr.io/cloudnative-pg/postgresql
+  postgresql: "ghcr.io/cloudnative-pg/postgresql:18.4-202608130737-standard-trixie",
+  // renovate: datasource=docker depName=docker.io/library/mariadb
+  mariadb: "docker.io/library/mariadb:11.8.10",
+} as const;

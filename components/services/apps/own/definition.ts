@@ -16,7 +16,9 @@ import {
   type ObjectPlan,
   type ReleasePlan,
 } from "@isthmus/core";
+import { backupAlerts } from "../backup/index.ts";
 import { defineRule } from "../rules.ts";
+import { guarded, ownBackup, ownBackupFindings, resticOf } from "./backup.ts";
 import { manifestFindings, manifestsOf } from "./manifests.ts";
 import { forNoPods, inMesh, levelInMesh } from "./mesh.ts";
 import { ownSchema, writtenClaims, type OwnArgs, type OwnContext } from "./schema.ts";
@@ -52,7 +54,7 @@ export const own = defineService<OwnArgs>({
     ...(manifests === undefined ? [] : [{ key: "manifests", path: manifests, as: "files" as const }]),
     ...(kustomize === undefined ? [] : [{ key: "kustomize", path: kustomize, as: "kustomize" as const }]),
   ],
-  requires: () => [],
+  requires: (args) => (resticOf(args) === undefined ? [] : ["backupStore"]),
   wants: () => ["volumes", "sharedVolumes"],
   claims: (context) => [...claimsWritten(context), ...sealed(context), ...gpusAsked(context)],
   provides: [],
@@ -62,16 +64,27 @@ export const own = defineService<OwnArgs>({
     ...forNoService(context),
     ...forNoVolume(context),
     ...forNoPods(context),
+    ...ownBackupFindings(context),
   ],
   footprint: (context) => ({
     workloads: ownWorkloads(context),
     ...levelInMesh(context),
+    ...(resticOf(context.args) && { hooks: ownBackup(context)?.hooks }),
     ...(callersAreKnown(context) ? {} : { callersNotKnown: true }),
     ...(context.args.chart === undefined ? {} : ofChart(context)),
   }),
   privileges: ({ args }) => args.privileges,
+  alerts: (context) => {
+    const settings = resticOf(context.args)?.restic;
+    return settings === undefined ? [] : backupAlerts(context, settings);
+  },
   charts: (context) => (context.args.chart === undefined ? [] : [release(context, context.args.chart)]),
-  objects: (context) => [...grantSecrets(context), ...ownSecrets(context), ...ownObjects(context)],
+  objects: (context) => [
+    ...grantSecrets(context),
+    ...ownSecrets(context),
+    ...(ownBackup(context)?.objects ?? []),
+    ...ownObjects(context),
+  ],
 });
 
 const claimsWritten = ({ instance, args, from }: Pick<OwnContext, "instance" | "args" | "from">): Claim[] =>
@@ -164,8 +177,9 @@ function ownObjects(context: OwnContext): ObjectPlan[] {
     ({ capability }) => capability === "syncedSecrets" || capability === "mountedSecrets",
   );
   const waiting = isCopied ? { doesNotWait: "a person may have to open the store of secrets first" } : {};
+  const waits = ownBackup(context)?.waits;
   const planned = manifestsWithVolumes(context).map((manifest) => ({
-    manifest: inMesh(context, manifest),
+    manifest: inMesh(context, guarded(context, manifest)),
     workload: workloads.get(workloadName(manifest)),
   }));
   const others = planned
@@ -176,7 +190,12 @@ function ownObjects(context: OwnContext): ObjectPlan[] {
     from: context.from,
     ...(workload === undefined
       ? {}
-      : { after: [...secrets, ...others], pods: { [workload.name]: placesIn(manifest, workload) }, ...waiting }),
+      : {
+          ...waits,
+          after: [...secrets, ...others, ...(waits?.after ?? [])],
+          pods: { [workload.name]: placesIn(manifest, workload) },
+          ...waiting,
+        }),
     manifest: inNamespace(reachable(context, manifest), context.namespace),
   }));
 }

@@ -13,6 +13,7 @@ import {
 } from "@isthmus/core";
 import { defineRule } from "../rules.ts";
 import { manifestsOf } from "./manifests.ts";
+import { changedAt, templates } from "./pod-templates.ts";
 import { writtenClaims, type OwnContext } from "./schema.ts";
 
 const meshWithoutPodsRule = defineRule({
@@ -22,18 +23,6 @@ const meshWithoutPodsRule = defineRule({
   fix: "Remove the claim, or state the pods in manifests: those of a chart, and those with their host's network, cannot take part.",
   docs: "docs/guide/mesh.md",
 });
-
-const ofTemplate = ["spec", "template"];
-/** Where kinds that make pods say what these look like. */
-const templates: Readonly<Record<string, readonly string[]>> = {
-  Deployment: ofTemplate,
-  StatefulSet: ofTemplate,
-  DaemonSet: ofTemplate,
-  ReplicaSet: ofTemplate,
-  Job: ofTemplate,
-  CronJob: ["spec", "jobTemplate", "spec", "template"],
-  Pod: [],
-};
 
 const claimOf = ({ args }: Pick<OwnContext, "args">) =>
   writtenClaims(args).find(({ capability }) => capability === "mesh");
@@ -60,13 +49,6 @@ export function inMesh(context: OwnContext, manifest: Manifest): Manifest {
     labels: { ...(metadata["labels"] as object | undefined), ...labels },
     annotations: { ...annotations, ...(metadata["annotations"] as object | undefined) },
   })) as Manifest;
-}
-
-type Part = Readonly<Record<string, unknown>>;
-
-function changedAt(part: Part, [key, ...rest]: readonly string[], change: (part: Part) => Part): Part {
-  if (key === undefined) return change(part);
-  return { ...part, [key]: changedAt((part[key] ?? {}) as Part, rest, change) };
 }
 
 type Amounts = Pick<Workload, "requests" | "limits">;

@@ -1,5 +1,6 @@
 import { capabilities, shapes, urlShape, type ClaimableName, type ServiceContext } from "@isthmus/core";
 import { z } from "zod";
+import { resticShape } from "../backup/index.ts";
 import { privilegesShape } from "./privileges.ts";
 
 const folder = z
@@ -46,6 +47,13 @@ const backup = z.union([
       ),
   }),
   z.strictObject({ none: z.string().min(1).describe("Why nothing backs up its volumes, for reports.") }),
+  z.strictObject({
+    restic: resticShape,
+    except: z
+      .record(shapes.name, z.string().min(1))
+      .default({})
+      .describe("Volumes and claimed databases that restic leaves out, each with the reason. Default: none."),
+  }),
 ]);
 
 export const ownSchema = z.strictObject({

@@ -16,6 +16,7 @@ import {
   type Use,
   type Workload,
 } from "@isthmus/core";
+import { backupOfVolume, guarded } from "./backup.ts";
 import { callersOf } from "./callers.ts";
 import { withProxy } from "./mesh.ts";
 import { writtenClaims, type OwnContext } from "./schema.ts";
@@ -46,7 +47,7 @@ function workloadOf(context: OwnContext, manifest: Manifest, controller: Control
         ? { perNode: true }
         : { perSite: { [site.name]: Number(getAt(manifest, "spec.replicas") ?? 1) } },
     selector: (getAt(manifest, "spec.selector.matchLabels") ?? {}) as Workload["selector"],
-    ...withProxy(context, manifest, amountsOf(getAt(manifest, "spec.template.spec"))),
+    ...withProxy(context, manifest, amountsOf(getAt(guarded(context, manifest), "spec.template.spec"))),
     architectures: ["amd64", "arm64"],
     uses: [
       ...usesOf(context),
@@ -120,13 +121,14 @@ function storesIn(context: OwnContext, manifest: Manifest): Pick<Workload, "stor
 
 function storeOf(context: OwnContext, { name, spec, kind }: VolumeClaim & { readonly kind: string }): Store {
   const named = textAt(spec, "storageClassName");
+  const backup = backupOfVolume(context, name);
   return {
     what: `the volume ${name}`,
     size: mebibytes(amountOf(textAt(spec, "resources.requests.storage") ?? "0")),
     sizedBy: [below(context.from, "manifests")],
     ...(named === undefined ? {} : { storageClass: named }),
     ...fateOfVolume(context, { named, kind }),
-    ...(context.args.backup === undefined ? {} : { backup: context.args.backup }),
+    ...(backup === undefined ? {} : { backup }),
   };
 }
 

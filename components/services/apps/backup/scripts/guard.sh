@@ -1,0 +1,43 @@
+#!/bin/sh
+# shellcheck shell=dash
+# Runs before the application: restores every empty part that has a backup. The store is only asked about empty parts.
+# shellcheck source-path=SCRIPTDIR source=parts.sh
+. /isthmus/scripts/parts.sh
+
+prepare() { # PART
+  local mark snapshot
+  mark=$(mark_of "$1")
+  if is_ready "$mark"; then return; fi
+  if [ "$mark" = none ] && ! is_empty "$1"; then
+    echo "$1 already has data, which is left as it is."
+    set_mark "$1" "$(new_mark)"
+    return
+  fi
+  [ -e "$work/snapshots" ] || open_or_create_repository
+  if [ "$mark" = none ]; then
+    snapshot=$(newest_with "$1")
+  else
+    snapshot=$(SNAPSHOT=${mark#restoring-} chosen_snapshot)
+    [ -n "$snapshot" ] || fail "$1 is half restored from a snapshot that is gone. Run: npx isthmus restore $APP"
+  fi
+  if [ -n "$snapshot" ]; then
+    restore_part "$1" "$snapshot"
+  else
+    echo "$1 has no backup yet and starts empty."
+    set_mark "$1" "$(new_mark)"
+  fi
+}
+
+rm -f "$work/snapshots"
+for part in $VOLUMES; do
+  mark=$(mark_of "$part")
+  if is_ready "$mark"; then continue; fi
+  # Pods that share a volume take turns.
+  mkdir -p "$volumes/$part/$own" || fail "User $(id -u) cannot write to the top folder of the volume $part."
+  exec 9>>"$volumes/$part/$own/lock"
+  flock 9
+  prepare "$part"
+  exec 9>&-
+done
+for part in $DATABASES; do prepare "$part"; done
+rm -rf "$work/cache"
