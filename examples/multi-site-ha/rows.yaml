@@ -2,11 +2,11 @@
 overlay:
   says: ZeroTier's 10.147.17.0/24 between the sites
   shows: >-
-    length(sites."site-a".overlay.joins) == `7` && length(sites."site-b".overlay.joins) == `7` && sites."site-a".overlay.controller == 'k3s-a-server-1'
+    length(sites."site-a".overlay.joins) == `7` && length(sites."site-b".overlay.joins) == `7`
   from: [fleet: overlay.controller]
 overlay-controller:
   says: ztnet's controller at site A
-  shows: sites."site-a".resources[?type=='isthmus:overlay:Controller']
+  shows: sites."site-a".overlay.controller == 'k3s-a-server-1'
   from: [fleet: overlay.controller]
   needs: [overlay]
   differs: ZeroTier's own controller, without ztnet's web pages. `npx isthmus controller` backs it up and moves it to site B.

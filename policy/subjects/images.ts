@@ -44,13 +44,15 @@ function searched(root: unknown): readonly ImageUse[] {
     ...nodes.flatMap((node) =>
       imagesToldIn(textsOf(node))
         .filter((image) => !known.has(image))
-        .map((image) => fromWhole(pathText("", node.keys), image, {})),
+        .map((image) => fromWhole(pathText("", node.keys), image, { inParts: false })),
     ),
   ];
 }
 
 /** Arguments are read together: one may say what the next one is. */
 function textsOf({ keys, value }: Node): readonly string[] {
+  // A label may be written as `kubernetes.io/os:linux`.
+  if (/(selector|label|toleration)s?$/i.test(keys.at(-1) ?? "")) return [];
   if (Array.isArray(value)) return value.map(revealed).filter((item) => typeof item === "string");
   return typeof value === "string" && keys.at(-1)?.startsWith("[") !== true ? [value] : [];
 }
@@ -107,16 +109,18 @@ function isWholeImage(node: Node): node is Node & { readonly value: string } {
   return /image$/i.test(key) && (isUnknown(node.value) || /[/:@]/.test(node.value));
 }
 
+type Beside = Pick<ImageUse, "tag" | "digest" | "inParts">;
+
 /** Some charts have `image: nginx` with `imageTag: "1.29"` or `tag: "1.29"` beside it. */
-function partsBeside(node: Node): { tag?: string | undefined; digest?: string | undefined } {
+function partsBeside(node: Node): Beside {
   const key = lastKey(node);
   const beside = node.holder ?? {};
-  const own = key === "image" ? ["tag", "imageTag", "digest", "imageDigest"] : [`${key}Tag`, `${key}Digest`];
+  const own =
+    key === "image" ? ["tag", "imageTag", "digest", "imageDigest"] : [`${key}Tag`, `${key}Version`, `${key}Digest`];
+  const tags = own.filter((name) => !/digest$/i.test(name));
   return {
-    tag: partOf(
-      beside,
-      own.filter((name) => /tag$/i.test(name)),
-    ),
+    inParts: tags.some((name) => name in beside),
+    tag: partOf(beside, tags),
     digest: partOf(
       beside,
       own.filter((name) => /digest$/i.test(name)),
@@ -124,15 +128,11 @@ function partsBeside(node: Node): { tag?: string | undefined; digest?: string | 
   };
 }
 
-function fromWhole(
-  at: string,
-  reference: string,
-  beside: { tag?: string | undefined; digest?: string | undefined },
-): ImageUse {
+function fromWhole(at: string, reference: string, beside: Beside): ImageUse {
   const { name, tag = beside.tag, digest = beside.digest } = parseImage(reference);
   const unknown = [reference, tag, digest].some(isUnknown);
   if (isTemplate(reference)) return { at, inParts: true, unknown };
-  return { at, name, tag, digest, written: reference, inParts: false, unknown };
+  return { at, name, tag, digest, written: reference, inParts: beside.inParts, unknown };
 }
 
 /** A tag that stands by itself, such as `operator: {tag: latest}`: all that can be said of it is the tag. */

@@ -38,7 +38,7 @@ function suspicionOf(key: string): Suspicion {
   if (words.some((word) => namingWords.has(word))) return "no";
   const [before, last] = [words.at(-2), words.at(-1)];
   if (last === undefined) return "no";
-  if (secretWords.has(last) || /(password|passphrase|apikey|secretkey|privatekey|authtoken)$/.test(last))
+  if (secretWords.has(last) || /(password|passphrase|apikey|secretkey|privatekey|accountkey|authtoken)$/.test(last))
     return "literal";
   // In annotations, which have a domain before their name, it is always the name of a Secret.
   const isItself = before !== undefined && literalSecretWords.has(before) && !key.includes("/");
@@ -70,7 +70,8 @@ export function isLiteralSecret(node: Node): boolean {
   const text = node.value.trim();
   if (text === "" || isElsewhere(text)) return false;
   if (suspicion === "name-or-literal" && isObjectName(text)) return false;
-  return !(isKeyWord(key) && namesSecretBeside(node.holder) && isObjectName(text));
+  const isFileName = /\.(key|pem|json|ya?ml)$/.test(text);
+  return !(isKeyWord(key) && isObjectName(text) && (isFileName || namesSecretBeside(node.holder)));
 }
 
 /** `passwords: {alice: x}`, `passwords: [x]` */

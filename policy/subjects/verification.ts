@@ -44,7 +44,8 @@ function meansOff(name: string): boolean | undefined {
   const says = (...some: readonly string[]): boolean => some.some((word) => words.includes(word));
   // A server's own: it speaks plain HTTP to the ingress before it.
   if (says("server", "port")) return undefined;
-  if (says("insecure")) return true;
+  // `allowInsecureImages` and `allowInsecureDefaults` switch off a chart's own checks of its values.
+  if (says("insecure")) return /^allow insecure (images|defaults)$/.test(words.join(" ")) ? undefined : true;
   const isAboutTls = says("tls", "ssl", "cert", "certs", "certificate", "certificates");
   if (says("verify", "verification", "validate", "validation"))
     return says("skip", "no", "disable", "without") ? true : isAboutTls ? false : undefined;
