@@ -12,6 +12,8 @@ const anyText: Readonly<Record<string, string>> = {
   "fleet.config.isthmus:fleet.value.state.passphraseAt[]": "a place in words",
   "fleet.config.isthmus:fleet.value.overlay.controller.autoAssign": "one address or two: components/core/shapes.ts",
   "fleet.config.isthmus:fleet.value.overlay.controller.node": "the name of a node: config/rules/overlay-controller.ts",
+  "fleet.config.isthmus:fleet.value.overlay.controller.bridged[].node":
+    "the name of a node: config/rules/overlay-controller.ts",
   "site.secretsprovider": "Pulumi's own",
   "site.encryptedkey": "Pulumi's own",
   "site.encryptionsalt": "Pulumi's own",

@@ -17,6 +17,15 @@ const release = z.strictObject({
   arm64: sha256.describe("SHA-256 of tailscale_<version>_arm64.tgz."),
 });
 
+const ports = z.array(z.int().min(1).max(65_535)).min(1);
+
+const bridged = z.strictObject({
+  site: shapes.name.describe("The site of that node, such as site-a."),
+  node: z.string().describe("The node that is its bridge, such as pi-1. It may then send from any MAC address."),
+  address: shapes.address.describe("Its address on the overlay, such as 10.147.17.40."),
+  ports: ports.describe("TCP ports that members may connect to there, such as [443]."),
+});
+
 const zerotier = z.strictObject({
   provider: z
     .literal("zerotier")
@@ -30,6 +39,15 @@ const zerotier = z.strictObject({
         .optional()
         .describe(
           "Addresses for phones and others that a person lets in, such as 10.147.17.200-10.147.17.250. Default: each gets its own from whoever lets it in.",
+        ),
+      broadcasts: ports
+        .optional()
+        .describe("UDP ports whose broadcasts reach all members, such as [9]. Default: none do."),
+      bridged: z
+        .array(bridged)
+        .optional()
+        .describe(
+          "VMs or containers that are on the overlay by way of a node, with a MAC address of their own. Default: no node is a bridge.",
         ),
     })
     .optional()

@@ -126,10 +126,16 @@ export function heldBySite(site: SiteModel): Held[] {
 
 /** Addresses that the overlay's controller gives to others than nodes. */
 function givenByController({ fleet: { overlay } }: Model): Held[] {
-  const range = overlay?.provider === "zerotier" ? overlay.controller?.autoAssign : undefined;
-  if (range === undefined) return [];
-  const at: SourcePath = `${fleetFile}#/overlay/controller/autoAssign`;
-  return [{ what: "others on the overlay", range: rangeBetween(range), text: poolText(range), at }];
+  const { autoAssign: range, bridged = [] } = (overlay?.provider === "zerotier" ? overlay.controller : undefined) ?? {};
+  const at = (...keys: readonly string[]): SourcePath => below(`${fleetFile}#/overlay/controller`, ...keys);
+  const behind = bridged.map(({ node, address }, index) =>
+    holds(`what ${node} bridges`, address, at("bridged", `${index}`, "address")),
+  );
+  if (range === undefined) return behind;
+  return [
+    { what: "others on the overlay", range: rangeBetween(range), text: poolText(range), at: at("autoAssign") },
+    ...behind,
+  ];
 }
 
 function apiVip(site: SiteModel): Held[] {

@@ -1,14 +1,14 @@
-import { type Finding, type SourcePath } from "@isthmus/core";
+import { below, contains, usableRange, type Finding, type SourcePath } from "@isthmus/core";
 import { fleetFile } from "../files.ts";
 import { oneOf } from "../findings.ts";
 import type { Model } from "../load.ts";
 import { defineRule } from "../rules.ts";
-import { poolPlace } from "./addresses.ts";
+import { outside, poolPlace } from "./addresses.ts";
 
 const unknownControllerRule = defineRule({
   id: "unknown-controller",
   severity: "high",
-  summary: "The overlay's controller is a node of the site that is named with it.",
+  summary: "The overlay's controller and bridges are nodes of the sites that are named with them.",
   fix: "Write a node of that site in `overlay.controller.node`.",
   docs: "docs/guide/overlay.md#machines-join-a-zerotier-network",
   needsWhole: ["overlay"],
@@ -17,24 +17,38 @@ const unknownControllerRule = defineRule({
 /** The overlay's controller is there, and gives out addresses of the overlay. */
 export function checkController({ fleet: { overlay }, sites }: Model): Finding[] {
   if (overlay?.provider !== "zerotier" || overlay.controller === undefined) return [];
-  const { site: name, node, autoAssign } = overlay.controller;
-  const at = (key: string): SourcePath => `${fleetFile}#/overlay/controller/${key}`;
-  const range = autoAssign === undefined ? [] : poolPlace(autoAssign, at("autoAssign"), [overlay.cidr]);
-  const site = sites.find((one) => one.name === name);
-  if (site === undefined) {
-    const problem = `"${name}" is not a site of the fleet`;
-    const fix =
-      oneOf(
-        name,
-        sites.map((one) => one.name),
-      ) ?? "name one of `sites`";
-    return [...range, { rule: unknownControllerRule.id, at: at("site"), problem, fix }];
-  }
-  const nodes = site.nodes.map((one) => one.name);
-  if (nodes.includes(node)) return range;
-  const problem = `"${node}" is not a node of ${name}`;
+  const { autoAssign, bridged = [] } = overlay.controller;
+  const at: SourcePath = `${fleetFile}#/overlay/controller`;
   return [
-    ...range,
-    { rule: unknownControllerRule.id, at: at("node"), problem, fix: oneOf(node, nodes) ?? "name one of its `nodes`" },
+    ...(autoAssign === undefined ? [] : poolPlace(autoAssign, below(at, "autoAssign"), [overlay.cidr])),
+    ...unknownNode(overlay.controller, at, sites),
+    ...bridged.flatMap((one, index) => {
+      const from = below(at, "bridged", `${index}`);
+      const isInside = contains(usableRange(overlay.cidr), one.address);
+      return [
+        ...unknownNode(one, from, sites),
+        ...(isInside ? [] : [outside(one.address, below(from, "address"), [overlay.cidr])]),
+      ];
+    }),
+  ];
+}
+
+function unknownNode(
+  place: Readonly<Record<"site" | "node", string>>,
+  at: SourcePath,
+  sites: Model["sites"],
+): Finding[] {
+  const nodes = sites.find(({ name }) => name === place.site)?.nodes;
+  const [key, within] = nodes === undefined ? (["site", "the fleet"] as const) : (["node", place.site] as const);
+  const names = (nodes ?? sites).map(({ name }) => name);
+  if (names.includes(place[key])) return [];
+  const fix = oneOf(place[key], names) ?? `name one of its \`${key}s\``;
+  return [
+    {
+      rule: unknownControllerRule.id,
+      at: below(at, key),
+      problem: `"${place[key]}" is not a ${key} of ${within}`,
+      fix,
+    },
   ];
 }

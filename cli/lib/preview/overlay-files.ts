@@ -14,10 +14,11 @@ export function overlayFiles({ model, sites }: FleetPlan): [string, string][] {
       return [
         [
           "overlay/rules.txt",
-          zerotierRules(found.sites, [
-            ...found.reach,
-            ...(overlay.controller === undefined ? [] : administration(sites)),
-          ]),
+          zerotierRules(
+            found.sites,
+            [...found.reach, ...(overlay.controller === undefined ? [] : administration(sites))],
+            overlay.controller,
+          ),
         ],
       ];
     case "routed":

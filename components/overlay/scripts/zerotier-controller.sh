@@ -55,7 +55,7 @@ look_around() {
 }
 
 let_in() {
-  local place id address
+  local place id address bridges
   for place in ${PLACES[@]+"${!PLACES[@]}"}; do
     address=${WANTED[${PLACES[$place]}]}
     [ -z "${TAKEN[$address]:-}" ] || fail "$address is taken on the overlay by member ${TAKEN[$address]}, whom a person let in" \
@@ -66,9 +66,10 @@ let_in() {
     api POST "controller/network/$NETWORK/member/$id" '{"authorized":false,"ipAssignments":[]}' >/dev/null
   done
   for place in ${PLACES[@]+"${!PLACES[@]}"}; do
-    id=${PLACES[$place]}
+    id=${PLACES[$place]} bridges=false
+    if [[ " $BRIDGES " == *" $place "* ]]; then bridges=true; fi
     api POST "controller/network/$NETWORK/member/$id" \
-      "{\"authorized\":true,\"activeBridge\":false,\"noAutoAssignIps\":true,\"ipAssignments\":[\"${WANTED[$id]}\"],\"name\":\"$OURS$place\"}" >/dev/null
+      "{\"authorized\":true,\"activeBridge\":$bridges,\"noAutoAssignIps\":true,\"ipAssignments\":[\"${WANTED[$id]}\"],\"name\":\"$OURS$place\"}" >/dev/null
   done
 }
 

@@ -28,18 +28,20 @@ export function planController(
 ): ControllerPlan | undefined {
   if (overlay.provider !== "zerotier" || overlay.controller === undefined) return undefined;
   const { cidr, network, controller } = overlay;
-  const { node, autoAssign: others } = controller;
+  const { node, autoAssign: others, broadcasts, bridged = [] } = controller;
   // https://docs.zerotier.com/service/v1#tag/controller; ARP passes without broadcasts, too: node/Switch.cpp, onLocalEthernet.
   const settings = {
     // A network that a person made keeps its name.
     ...(network === undefined ? { name: "isthmus" } : {}),
     private: true,
-    enableBroadcast: false,
+    enableBroadcast: broadcasts !== undefined,
+    // A broadcast reaches no more members than this, and 32 by default (controller/DB.cpp): as many as a /24 has.
+    ...(broadcasts === undefined ? {} : { multicastLimit: 254 }),
     routes: [{ target: cidr, via: null }],
     v4AssignMode: { zt: others !== undefined },
     v6AssignMode: { zt: false, rfc4193: false, "6plane": false },
     ipAssignmentPools: others === undefined ? [] : [{ ipRangeStart: others.first, ipRangeEnd: others.last }],
-    rules: controllerRules(sites, reach),
+    rules: controllerRules(sites, reach, controller),
   };
   const members = sites.flatMap(({ site, addresses }) =>
     Object.entries(addresses).map(([name, address]) => ({ site, node: name, address })),
@@ -54,6 +56,7 @@ export function planController(
       NETWORK: network ?? "",
       SETTINGS: JSON.stringify(settings),
       FLEET: fleet,
+      BRIDGES: bridged.map(nameOf).join(" "),
     },
   };
 }

@@ -1,4 +1,5 @@
 import type { OverlayReach, ReachedSite } from "../reach.ts";
+import type { ZerotierSettings } from "../schema.ts";
 
 /** A condition, as the rules editor reads it and as a controller keeps it. */
 interface Match {
@@ -19,6 +20,8 @@ const ipv4: Match = { text: "ethertype ipv4", kept: { type: "MATCH_ETHERTYPE", e
 const arp: Match = { text: "ethertype arp", kept: { type: "MATCH_ETHERTYPE", etherType: 0x0806 } };
 const icmp: Match = { text: "ipprotocol icmp4", kept: { type: "MATCH_IP_PROTOCOL", ipProtocol: 1 } };
 const tcp: Match = { text: "ipprotocol tcp", kept: { type: "MATCH_IP_PROTOCOL", ipProtocol: 6 } };
+const udp: Match = { text: "ipprotocol udp", kept: { type: "MATCH_IP_PROTOCOL", ipProtocol: 17 } };
+const toAll: Match = { text: "macdest ff:ff:ff:ff:ff:ff", kept: { type: "MATCH_MAC_DEST", mac: "ff:ff:ff:ff:ff:ff" } };
 const syn: Match = { text: "chr tcp_syn", kept: { type: "MATCH_CHARACTERISTICS", mask: "0000000000000002" } };
 const ack: Match = { text: "chr tcp_ack", kept: { type: "MATCH_CHARACTERISTICS", mask: "0000000000000010" } };
 const to = (address: string): Match => ({
@@ -54,18 +57,34 @@ function offered(sites: readonly ReachedSite[], reach: readonly OverlayReach[]) 
   });
 }
 
+type Asked = Pick<NonNullable<ZerotierSettings["controller"]>, "broadcasts" | "bridged">;
+
+const askedFor = ({ broadcasts = [], bridged = [] }: Asked): readonly FlowRule[] =>
+  [
+    ...broadcasts.map((port) => [udp, toAll, at(port)]),
+    ...bridged.flatMap(({ address, ports }) => ports.map((port) => [tcp, to(address), at(port)])),
+  ].map((matches) => ({ action: "accept", matches }));
+
 const textOf = ({ action, matches }: FlowRule): string =>
   matches.length === 0 ? `${action};` : `${action} ${matches.map(({ text }) => text).join(" and ")};`;
 
 /** Flow rules of a ZeroTier network, as its rules editor reads them: ports that sites offer one another, and nothing else. https://docs.zerotier.com/rules */
-export function zerotierRules(sites: readonly ReachedSite[], reach: readonly OverlayReach[]): string {
+export function zerotierRules(
+  sites: readonly ReachedSite[],
+  reach: readonly OverlayReach[],
+  asked: Asked = {},
+): string {
   const groups = offered(sites, reach).flatMap(({ about, rules }) => [`# ${about}`, ...rules.map(textOf)]);
-  return `${[...beginning.map(textOf), ...groups, ...end.map(textOf)].join("\n")}\n`;
+  return `${[...[...beginning, ...askedFor(asked)].map(textOf), ...groups, ...end.map(textOf)].join("\n")}\n`;
 }
 
 /** The same as a controller keeps them: each condition is an entry, and the action ends them. */
-export function controllerRules(sites: readonly ReachedSite[], reach: readonly OverlayReach[]): readonly object[] {
-  const all = [...beginning, ...offered(sites, reach).flatMap(({ rules }) => rules), ...end];
+export function controllerRules(
+  sites: readonly ReachedSite[],
+  reach: readonly OverlayReach[],
+  asked: Asked = {},
+): readonly object[] {
+  const all = [...beginning, ...askedFor(asked), ...offered(sites, reach).flatMap(({ rules }) => rules), ...end];
   return all.flatMap(({ action, matches }) => [
     ...matches.map(({ kept, not: negated = false }) => ({ ...kept, not: negated, or: false })),
     { type: `ACTION_${action.toUpperCase()}` },

@@ -9,8 +9,8 @@ import { renderCommand, renderInput, type Parameters, type Script } from "@isthm
 import { backUpController, moveController, type Move } from "../../../cli/lib/controller/move.ts";
 import { controllerScript, identityScript, joinScripts } from "../../../components/overlay/scripts/scripts.ts";
 import { inOrder } from "../../kits/in-order.ts";
-import { createLab, requireHosts, type Lab } from "../../kits/lab/hosts.ts";
-import { realZerotier, rootFiles, startRoot } from "../../kits/overlay/real-zerotier.ts";
+import { createLab, requireHosts, until, type Lab } from "../../kits/lab/hosts.ts";
+import { guest, realZerotier, rootFiles, startRoot, watchLayer2 } from "../../kits/overlay/real-zerotier.ts";
 import { packZerotier, type ZerotierSource } from "../../kits/overlay/zerotier-packages.ts";
 
 const addresses = { "home-1": "10.147.17.11", "cabin-1": "10.147.17.21" } as const;
@@ -74,12 +74,12 @@ describe("machines that join a ZeroTier network", function () {
   }
 
   /** The controller, told of everybody whose id is known. */
-  async function controlled(host = "home-1", members: Readonly<Record<string, string>> = addresses) {
+  async function controlled(host = "home-1", members: Readonly<Record<string, string>> = addresses, overlay = own) {
     const sites = Object.entries(members).map(([node, address]) => ({
       site: node.split("-")[0] ?? "",
       addresses: { [node]: address },
     }));
-    const parameters = planController(own, sites, offered)?.parameters ?? {};
+    const parameters = planController(overlay, sites, offered)?.parameters ?? {};
     const lines = Object.entries(members).flatMap(([node, address]) =>
       ids.has(node) ? [`${ids.get(node) ?? ""} ${address} ${node.split("-")[0] ?? ""}/${node}`] : [],
     );
@@ -136,6 +136,22 @@ describe("machines that join a ZeroTier network", function () {
       await lab.host("cabin-1").ok(ask(30_049, 10));
       await assert.rejects(lab.host("cabin-1").ok(ask(30_050, 1)), /\(28\)/);
     });
+
+  it("carry broadcasts, and bridge, only once that is asked for", async () => {
+    const [home, cabin] = [lab.host("home-1"), lab.host("cabin-1")];
+    const bridged = [{ site: "cabin", node: "cabin-1", ...guest }];
+    const asking = settings({ controller: { site: "home", node: "home-1", broadcasts: [9], bridged } });
+    const switchedOn = async () => (await records()).match(/"(activeBridge|enableBroadcast)": ?true/g)?.length ?? 0;
+    const passing = realZerotier === undefined ? undefined : await watchLayer2(home, cabin);
+    assert.equal(await switchedOn(), 0);
+    if (passing !== undefined) assert.equal(await passing(), "");
+    await controlled("home-1", addresses, asking);
+    assert.equal(await switchedOn(), 2);
+    if (passing !== undefined)
+      await until("both pass", async () => (await passing()) === "guest broadcast", { timeoutMs: 90_000 });
+    await controlled();
+    assert.equal(await switchedOn(), 0);
+  });
 
   it("are taken up by a second run, which changes nothing, also while the controller is away", async () => {
     const before = await records();
