@@ -4,6 +4,8 @@ import { z } from "zod";
 import { generateSchemas } from "../../config/json-schema.ts";
 import { catalogue } from "../../plan/catalogue.ts";
 import type { FleetPlan } from "../../plan/plans.ts";
+import { fleetOrRefuse } from "../../plan/stack-files.ts";
+import { exampleFolder, exampleNames } from "../../cli/lib/examples.ts";
 import { verbs } from "../../cli/commands/index.ts";
 import { allRules } from "../../cli/lib/policy/all-rules.ts";
 import { examplePages, withExamples } from "../examples/pages.ts";
@@ -46,7 +48,10 @@ export async function generatedFiles(fleet: FleetPlan): Promise<Files> {
     [failuresPage, withDelays(readFileSync(failuresPage, "utf8"))],
     [notSupportedPage, notSupportedText()],
     [rulesPage, rulesText(allRules)],
-    ["docs/fleet.svg", drawFleet(picturedSites(fleet), picturedLink(fleet))],
+    ["docs/fleet.svg", pictureOf(fleet)],
+    ...exampleNames.map(
+      (name) => [`examples/${name}/fleet.svg`, pictureOf(fleetOrRefuse(exampleFolder(name)))] as const,
+    ),
     ...generateSchemas(catalogue),
     ["schemas/preview.json", json(z.toJSONSchema(previewSchema, { reused: "ref" }))],
     ["schemas/diff.json", json(z.toJSONSchema(changesSchema, { reused: "ref" }))],
@@ -55,6 +60,8 @@ export async function generatedFiles(fleet: FleetPlan): Promise<Files> {
     ...below(reference, policyPages(rules)),
   ]);
 }
+
+const pictureOf = (fleet: FleetPlan): string => drawFleet(picturedSites(fleet), picturedLink(fleet));
 
 const below = (folder: string, files: ReadonlyMap<string, string>): [string, string][] =>
   [...files].map(([file, content]) => [`${folder}/${file}`, content]);

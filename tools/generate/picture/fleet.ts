@@ -137,11 +137,18 @@ interface Area {
   readonly height: number;
 }
 
+/** As many as fit beside its name. */
+function offersOf({ name, offers }: PicturedService): string {
+  const all = offers.join(", ");
+  const room = Math.floor((column - 28 - name.length * 7.5) / 6);
+  return all.length <= room ? all : `${all.slice(0, Math.max(0, room - 1))}…`;
+}
+
 function drawService(service: PicturedService, { x, y, height }: Area): string[] {
   return [
     box({ x, y, width: column, height }, "service", service.name),
     text({ x: x + 10, y: y + 18 }, service.name, "label strong"),
-    text({ x: x + column - 10, y: y + 18 }, service.offers.join(", "), "small end"),
+    text({ x: x + column - 10, y: y + 18 }, offersOf(service), "small end"),
     ...linesOf(service).map((detail, index) =>
       text({ x: x + 10, y: y + 19 + (index + 1) * lineHeight }, detail, "small"),
     ),
