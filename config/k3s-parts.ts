@@ -13,6 +13,7 @@ export function partsOfK3s(
   return catalogue
     .filter(({ broughtByK3s }) => broughtByK3s !== undefined && !disabled.includes(broughtByK3s.disabledBy ?? ""))
     .filter(({ broughtByK3s }) => broughtByK3s?.notWith?.flannel !== kubernetes.flannel)
+    .filter(({ broughtByK3s }) => broughtByK3s?.optIn !== true)
     .filter((service) => !services.some((other) => other.service === service))
     .map((service) => ({
       ...usualSettings,

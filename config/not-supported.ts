@@ -92,15 +92,15 @@ export const notSupported: readonly NotSupported[] = [
     ],
   },
   {
-    topic: "other DNS providers than Cloudflare, Route 53 and RFC 2136 for public certificates, and HTTP-01",
+    topic: "other DNS providers than Cloudflare, Route 53 and RFC 2136 for DNS-01",
     so: "Let's Encrypt verifies by DNS-01 that a zone is yours, so that no port has to be open for it",
     instead:
-      "let Cloudflare answer for the zone (it can stay with its registrar), and write `acme.cloudflare`; or `acme.rfc2136` for a name server of your own",
+      "let Cloudflare answer for the zone (it can stay with its registrar), and write `acme.cloudflare`; or `acme.rfc2136` for a name server of your own; or `acme.http01`, which works with any provider",
     keys: [],
     ofServices: [
       ...["digitalocean", "hetzner", "duckdns", "godaddy", "gandi", "ovh", "azuredns", "clouddns"],
       ...["googleclouddns", "acmedns", "akamai", "porkbun", "namecheap", "desec", "inwx", "ionos"],
-      ...["dnsprovider", "dns01", "http01", "solvers"],
+      ...["dnsprovider", "dns01", "solvers"],
     ],
   },
   {

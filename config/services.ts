@@ -66,7 +66,8 @@ function configured(
 ): ConfiguredService {
   const read = instanceSchema.safeParse(own);
   const settings = read.success ? read.data : usualSettings;
-  return { ...settings, ...rest, instance, namespace: settings.namespace ?? instance };
+  const namespace = rest.service.broughtByK3s?.optIn ? "kube-system" : (settings.namespace ?? instance);
+  return { ...settings, ...rest, instance, namespace };
 }
 
 function unknownService(

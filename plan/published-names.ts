@@ -44,7 +44,10 @@ export function withPublishedNames(
     services.flatMap(({ claims }) => claimsOf("ingress/public", claims).flatMap(({ ask }) => hostsOfRoute(ask))),
   );
   return services.map((service) => {
-    const endpoints = service.publishes === undefined ? [] : endpointsIn(service.publishes, records, publicHosts);
+    const endpoints =
+      service.publishes === undefined
+        ? []
+        : [...endpointsIn(service.publishes, records, publicHosts), ...tunnelled(service, services)];
     return endpoints.length === 0
       ? service
       : { ...service, objects: [...service.objects, written(service, endpoints)] };
@@ -56,6 +59,22 @@ interface Endpoint {
   readonly recordType: string;
   readonly recordTTL: number;
   readonly targets: readonly string[];
+  readonly providerSpecific?: readonly { readonly name: string; readonly value: string }[];
+}
+
+/** Names behind a tunnel mean something to Cloudflare's proxy only, whose records have the automatic TTL, 1. */
+function tunnelled({ offers: { dnsZones } }: ServicePlan, services: readonly ServicePlan[]): readonly Endpoint[] {
+  if (dnsZones === undefined || !("cloudflare" in dnsZones.server)) return [];
+  const providerSpecific = [{ name: "external-dns.alpha.kubernetes.io/cloudflare-proxied", value: "true" }];
+  return services.flatMap(({ claims, providers }) => {
+    const tunnel = services.find(({ instance }) => instance === providers["ingress/public"])?.offers["ingress/public"]
+      ?.tunnel;
+    if (tunnel === undefined) return [];
+    return claimsOf("ingress/public", claims)
+      .flatMap(({ ask }) => hostsOfRoute(ask))
+      .filter((name) => isInZones({ name }, dnsZones.zones))
+      .map((dnsName) => ({ dnsName, recordType: "CNAME", recordTTL: 1, targets: [tunnel], providerSpecific }));
+  });
 }
 
 function endpointsIn(

@@ -237,7 +237,12 @@ export interface Service<Args = unknown> {
    * k3s itself runs it: it is there without standing in a stack file, unless `kubernetes.disable` has `disabledBy`, or
    * `kubernetes` has a setting of `notWith`. Absent: it is there where a person adds it.
    */
-  readonly broughtByK3s?: { readonly disabledBy?: string; readonly notWith?: { readonly flannel: "none" } };
+  readonly broughtByK3s?: {
+    /** It is left as k3s has it, and provides nothing, unless a stack file names it. */
+    readonly optIn?: true;
+    readonly disabledBy?: string;
+    readonly notWith?: { readonly flannel: "none" };
+  };
   /** What it reads beside the stack files. Default: nothing. */
   reads?(args: Args): readonly FilesToRead[];
   /** Capabilities that it cannot do without, beside those that it claims something of. */

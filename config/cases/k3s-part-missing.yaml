@@ -48,3 +48,18 @@ coredns-of-two-sites:
     value: coredns
     problem: 'kubernetes.disable has "coredns", and pods of cert-manager, longhorn, monitoring look up names: nothing would answer them'
     fix: take `coredns` out of `kubernetes.disable`
+
+traefik-disabled:
+  base: ways-in
+  edit:
+  - file: Pulumi.cabin.yaml
+    replace: "disable: []"
+    with: "disable: [traefik]"
+  expected:
+  - rule: k3s-part-missing
+    file: Pulumi.cabin.yaml
+    line: 13
+    path: services.k3s-traefik
+    value: '"traefik"'
+    problem: kubernetes.disable has "traefik", so k3s does not install what k3s-traefik configures
+    fix: set `kubernetes.disable` to `[]`

@@ -198,8 +198,8 @@ dns-at-hetzner:
     line: 36
     path: services.cert-manager.acme.hetzner
     value: '"hetzner"'
-    problem: '"hetzner" is not supported (other DNS providers than Cloudflare, Route 53 and RFC 2136 for public certificates, and HTTP-01): Let''s Encrypt verifies by DNS-01 that a zone is yours, so that no port has to be open for it'
-    fix: remove `hetzner`; let Cloudflare answer for the zone (it can stay with its registrar), and write `acme.cloudflare`; or `acme.rfc2136` for a name server of your own
+    problem: '"hetzner" is not supported (other DNS providers than Cloudflare, Route 53 and RFC 2136 for DNS-01): Let''s Encrypt verifies by DNS-01 that a zone is yours, so that no port has to be open for it'
+    fix: remove `hetzner`; let Cloudflare answer for the zone (it can stay with its registrar), and write `acme.cloudflare`; or `acme.rfc2136` for a name server of your own; or `acme.http01`, which works with any provider
 
 nfs-snapshots:
   base: three-raspberry-pis

@@ -60,3 +60,40 @@ zone-as-a-suffix-of-a-word:
     value: '"grafana.myexample.com"'
     problem: '"grafana.myexample.com" is in none of the zones that public certificates are issued for: example.com'
     fix: set `services.monitoring.grafana.hostName` to a name in one of these zones, or add its zone to `services.cert-manager.acme.cloudflare.zones`
+
+http01-through-a-tunnel:
+  base: ways-in
+  edit:
+  - file: Pulumi.home.yaml
+    replace: blog.example.com
+    with: blog.example.org
+  expected:
+  - rule: public-host-outside-zones
+    file: Pulumi.home.yaml
+    line: 60
+    path: services.blog.claims.blog["ingress/public"]
+    value: blog.example.org
+    problem: '"blog.example.org" is in none of the zones that public certificates are issued for: example.com (HTTP-01 is set up for "public", and covers neither wildcards nor tunnels)'
+    fix: set `services.blog.claims.blog["ingress/public"]` to a name in one of these zones, or add its zone to `services.cert-manager.acme.cloudflare.zones`
+
+http01-at-another-ingress:
+  base: ways-in
+  edit:
+  - file: Pulumi.home.yaml
+    replace: "ingress: public,"
+    with: "ingress: outside,"
+  expected:
+  - rule: public-host-outside-zones
+    file: Pulumi.home.yaml
+    line: 51
+    path: services.shop.claims.shop["ingress/public"]
+    value: example.org
+    problem: '"shop.example.org" is in none of the zones that public certificates are issued for: example.com (HTTP-01 is set up for "outside", and covers neither wildcards nor tunnels)'
+    fix: set `services.shop.claims.shop["ingress/public"]` to a name in one of these zones, or add its zone to `services.cert-manager.acme.cloudflare.zones`
+  - rule: public-host-outside-zones
+    file: Pulumi.home.yaml
+    line: 52
+    path: services.shop.claims.stock["ingress/public"]
+    value: example.org
+    problem: '"stock.example.org" is in none of the zones that public certificates are issued for: example.com (HTTP-01 is set up for "outside", and covers neither wildcards nor tunnels)'
+    fix: set `services.shop.claims.stock["ingress/public"]` to a name in one of these zones, or add its zone to `services.cert-manager.acme.cloudflare.zones`

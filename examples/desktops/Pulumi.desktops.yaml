@@ -43,7 +43,6 @@ config:
           { endpoint: s3.eu-central-003.backblazeb2.com, region: eu-central-003, bucket: etcd-snapshots, folder: desktops }
     pools:
       public: 192.168.1.200-192.168.1.200
-      private: 192.168.1.201-192.168.1.209
     services:
       metallb: {}
       cert-manager:
@@ -54,9 +53,10 @@ config:
         exposure: public
         pool: public
         address: 192.168.1.200
+        daemonSet: true
         rateLimit: { average: 50, burst: 100 }
         authentication: by-backends
-      traefik-private: { service: traefik, exposure: private, pool: private, address: 192.168.1.201 }
+      traefik-private: { service: traefik, exposure: private, overlay: { port: 30043 } }
       nfs:
         shares: { files: { server: 192.168.1.20, path: /srv/files } }
         backedUpBy: snapshots of the NAS

@@ -6,7 +6,7 @@ tailscale-management:
   says: SSH and the Kubernetes API only over Tailscale
   shows: >-
     let $rules = sites.desktops.nodes[].files[] | [?path=='/etc/isthmus/firewall.nft'].content in
-    length($rules[?contains(@, 'ip saddr @management tcp dport { 22') && contains(@, 'elements = { 100.64.0.0/10 }')]) == `4`
+    length($rules[?contains(@, 'ip saddr @management tcp dport { 22') && contains(@, `"set management {\n\t\ttype ipv4_addr\n\t\tflags interval\n\t\tauto-merge\n\t\telements = { 100.64.0.0/10 }"`)]) == `4`
   from: [{ desktops: firewall.management, instead: site }]
 port-forward:
   says: the router forwards 80 and 443 to one desktop
@@ -113,12 +113,10 @@ non-root:
   needs: [gitops-lite]
 traefik-daemonset:
   says: Traefik on every node
-  shows: sites.desktops.services[?name=='traefik-public'].workloads[] | [?members==`2`]
+  shows: sites.desktops.releases[?name=='traefik-public' && values.deployment.kind=='DaemonSet']
   from: [desktops: services.traefik-public]
   needs: [traefik-acme]
-  differs: >-
-    Two members. The router forwards to one address, which one node answers for at a time: a second member takes over, and further ones
-    would never be asked.
 dashboards-private:
   says: dashboards are reached over Tailscale alone
-  waits-for: an ingress that is on the overlay alone
+  shows: sites.desktops.routes[?service=='monitoring' && contains(addresses, '100.64.0.12')]
+  from: [desktops: services.monitoring.grafana]

@@ -17,7 +17,9 @@ export const serviceReach = (routed: RoutedSite): readonly Reach[] => [
 ];
 
 const servedAt = ({ offers }: ServicePlan): readonly string[] =>
-  (["ingress/public", "ingress/private"] as const).flatMap((name) => offers[name]?.addresses ?? []);
+  (["ingress/public", "ingress/private"] as const).flatMap((name) =>
+    offers[name]?.overlayPort === undefined ? (offers[name]?.addresses ?? []) : [],
+  );
 
 function ingress(service: ServicePlan, routed: RoutedSite): Reach[] {
   const to = endsOf(service.instance, servedAt(service), routed.segments);

@@ -48,6 +48,7 @@ export function checkK3sParts(
           },
         ];
   return [
+    ...disabledTraefik(site, services),
     ...(disable.includes("coredns") && named.length > 0
       ? [
           {
@@ -72,6 +73,20 @@ export function checkK3sParts(
       `k3s' own Traefik is not in kubernetes.disable (${shown(disable)}): it takes an address, and also serves the routes of ${ingresses.join(", ")} there, private ones too`,
     ),
   ];
+}
+
+function disabledTraefik(
+  { kubernetes: { disable } }: Pick<SiteModel, "kubernetes">,
+  services: readonly ServicePlan[],
+): Finding[] {
+  return services
+    .filter(({ partOfK3s, offers }) => partOfK3s && "ingress/private" in offers && disable.includes("traefik"))
+    .map(({ instance, from }) => ({
+      rule: k3sPartMissingRule.id,
+      at: from,
+      problem: `kubernetes.disable has "traefik", so k3s does not install what ${instance} configures`,
+      fix: `set \`kubernetes.disable\` to \`[${disable.filter((part) => part !== "traefik").join(", ")}]\``,
+    }));
 }
 
 const shown = (disable: readonly string[]): string => JSON.stringify(disable);

@@ -9,6 +9,7 @@ import { plain } from "../plain.ts";
 import { withPublishedNames } from "../published-names.ts";
 import { checkK3sParts } from "../rules/k3s-parts.ts";
 import { checkK3sVersion } from "../rules/k3s-version.ts";
+import { checkOverlayIngress } from "../rules/overlay-ingress.ts";
 import { checkPlacement } from "../rules/placement.ts";
 import { checkOwners } from "../rules/two-owners.ts";
 import type { ServicePlan, ServicePlans } from "../service-plans.ts";
@@ -46,6 +47,7 @@ export function planSiteServices(
     plan,
     findings: [
       ...checkK3sParts(site, plan),
+      ...checkOverlayIngress(site, plan),
       ...checkK3sVersion(site, plan),
       ...findings,
       ...checkPlacement(whole, facts),

@@ -1,4 +1,4 @@
-import { recordAt, textAt, textsAt, type PolicyResource } from "../resource.ts";
+import { recordAt, serviceType, textAt, textsAt, type PolicyResource } from "../resource.ts";
 import type { StackView } from "../stack-view.ts";
 import { entryPointsFor, type EntryPoint } from "./entry-points.ts";
 import { nothing, protectionBy, together, type Protection } from "./middlewares.ts";
@@ -13,8 +13,17 @@ export function protectionOf(route: Route, stack: StackView): Protection {
     rateLimit: ofPorts.length > 0 && ofPorts.every((one) => one.rateLimit),
     authentication: ofPorts.length > 0 && ofPorts.every((one) => one.authentication),
   };
-  return [protectionBy(route.middlewares, stack), always, byAnnotations(route.object)].reduce(together, nothing);
+  const middlewares = [...offeredMiddlewares(route, stack), ...route.middlewares];
+  return [protectionBy(middlewares, stack), always, byAnnotations(route.object)].reduce(together, nothing);
 }
+
+/** Those that an ingress of ours has at its HTTPS entry point: the arguments of its pods are inside a chart. */
+const offeredMiddlewares = ({ className, isBare }: Route, stack: StackView): readonly string[] =>
+  stack
+    .ofType(serviceType)
+    .flatMap(({ props }) => Object.values(recordAt(props, "offers")))
+    .filter((offer) => !isBare && textAt(offer, "className") === className)
+    .flatMap((offer) => textsAt(offer, "middlewares"));
 
 /** Of Ingress NGINX: https://kubernetes.github.io/ingress-nginx/user-guide/nginx-configuration/annotations/ */
 function byAnnotations({ props }: PolicyResource): Protection {

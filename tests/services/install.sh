@@ -19,6 +19,8 @@ valkey=9.1.0
 coredns=1.8.4
 # renovate: datasource=conda depName=conda-forge/restic
 restic=0.18.1
+# renovate: datasource=conda depName=conda-forge/traefik
+traefik=3.7.1
 # renovate: datasource=go depName=tailscale.com
 tailscale=v1.102.5
 
@@ -31,13 +33,14 @@ age_folder=$cache/age-$age
 valkey_folder=$cache/valkey-$valkey
 coredns_folder=$cache/coredns-$coredns
 restic_folder=$cache/restic-$restic
+traefik_folder=$cache/traefik-$traefik
 tailscale_folder=$cache/tailscale-$tailscale
 
 case ${1:-} in
   where)
     printf '%s %s\n' minio "$minio_folder" mc "$mc_folder" vault "$openbao_folder" \
       sops "$sops_folder" age-keygen "$age_folder" valkey-server "$valkey_folder" tailscaled "$tailscale_folder" \
-      coredns "$coredns_folder" restic "$restic_folder"
+      coredns "$coredns_folder" restic "$restic_folder" traefik "$traefik_folder"
     exit
     ;;
   "") ;;
@@ -92,6 +95,7 @@ conda() { # conda PACKAGE=VERSION FOLDER FILE...: without the programs that come
 }
 conda "valkey-server=$valkey" "$valkey_folder" bin/valkey-server bin/valkey-cli lib/libssl.so.3 lib/libcrypto.so.3
 conda "coredns=$coredns" "$coredns_folder" bin/coredns
+conda "traefik=$traefik" "$traefik_folder" bin/traefik
 conda "minio-server=$minio" "$minio_folder" bin/minio
 conda "minio-client=$mc" "$mc_folder" bin/mc
 conda "restic=$restic" "$restic_folder" bin/restic

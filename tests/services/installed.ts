@@ -12,6 +12,7 @@ const scripts = {
   "valkey-server": "services/install.sh",
   coredns: "services/install.sh",
   restic: "services/install.sh",
+  traefik: "services/install.sh",
   tailscaled: "services/install.sh",
   cyclonus: "control-plane/install.sh",
   "kube-router": "control-plane/install.sh",

@@ -5,6 +5,8 @@ export interface CertificatesOffer {
   readonly publicIssuer?: string | undefined;
   /** DNS zones that the public issuer can prove to own; names outside them get no certificate. */
   readonly publicZones?: readonly string[] | undefined;
+  /** Further zones, whose names are proved by HTTP-01, and the instance that the challenges arrive at. */
+  readonly http01?: { readonly ingress: string; readonly zones: readonly string[] } | undefined;
   /** ClusterIssuer of the site's own CA. */
   readonly internalIssuer: string;
   /** Namespace of the Secrets that a ClusterIssuer signs with. */

@@ -5,6 +5,7 @@ import { certificates } from "./certificates.ts";
 import { cni } from "./cni.ts";
 import { dns } from "./dns.ts";
 import { dnsZones } from "./dns-zones.ts";
+import { gatewayApi } from "./gateway-api.ts";
 import { gpus } from "./gpus.ts";
 import { identity } from "./identity.ts";
 import { privateIngress, publicIngress } from "./ingress.ts";
@@ -57,6 +58,7 @@ export const capabilities = [
   traces,
   mesh,
   gpus,
+  gatewayApi,
 ] as const;
 
 type Known = (typeof capabilities)[number];

@@ -7,6 +7,12 @@ export interface IngressOffer {
   readonly className: string;
   /** Where names of routes lead. */
   readonly addresses: readonly string[];
+  /** It is reached at this port of the nodes' overlay addresses only. Absent: at 80 and 443. */
+  readonly overlayPort?: number | undefined;
+  /** It has no address: names are proxied CNAME records of this one, at Cloudflare. */
+  readonly tunnel?: string | undefined;
+  /** What every HTTPS request passes, whatever its route says, as Traefik names it. Default: nothing. */
+  readonly middlewares?: readonly string[] | undefined;
 }
 
 const port = z.union([

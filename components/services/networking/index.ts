@@ -2,6 +2,8 @@ export { certManager } from "./cert-manager/definition.ts";
 export { coredns } from "./coredns/definition.ts";
 export { externalDns } from "./external-dns/definition.ts";
 export { flannel } from "./flannel/definition.ts";
+export { gatewayApi } from "./gateway-api/definition.ts";
+export { k3sTraefik } from "./traefik/bundled.ts";
 export { kubeProxy } from "./kube-proxy/definition.ts";
 export { linkerd } from "./linkerd/definition.ts";
 export { metallb } from "./metallb/definition.ts";

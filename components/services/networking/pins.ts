@@ -29,6 +29,14 @@ export const charts = {
     kubeVersion: ">=1.25.0-0",
     repository: "oci://ghcr.io/traefik/helm/traefik",
   },
+  // For the Gateway API v1.5.1 only. The chart gets no more releases, and Traefik 3.8 needs v1.6.1: https://doc.traefik.io/traefik/v3.8/migrate/v3/
+  // renovate: datasource=helm depName=traefik-crds registryUrl=https://traefik.github.io/charts
+  traefikCrds: {
+    name: "traefik-crds",
+    version: "1.18.0",
+    kubeVersion: ">=1.25.0-0",
+    repository: "https://traefik.github.io/charts",
+  },
   // renovate: datasource=helm depName=linkerd-control-plane registryUrl=https://helm.linkerd.io/edge
   linkerd: {
     name: "linkerd-control-plane",
@@ -50,4 +58,6 @@ export const images = {
   // The chart's own, v3.7.11, may give a client the login of another one (CVE-2026-114639).
   // renovate: datasource=docker depName=docker.io/library/traefik
   traefik: "docker.io/library/traefik:v3.7.20",
+  // renovate: datasource=docker depName=docker.io/cloudflare/cloudflared
+  cloudflared: "docker.io/cloudflare/cloudflared:2026.8.2",
 } as const;

@@ -10,7 +10,12 @@ export const objectsValid: Law = {
   fix: "Correct the field in the service's objects, or the value that the chart makes it of.",
   breaches: ({ releases, own }: RenderedSite) => [
     ...releases.flatMap(({ plan, facts }) => problems(plan.name, facts.judged)),
-    ...own.flatMap(({ service, judged }) => problems(service.instance, judged)),
+    ...own.flatMap(({ service, judged }) =>
+      // The CRDs that k3s installs are in no chart of ours.
+      problems(service.instance, judged).filter(
+        ({ problem }) => !(service.partOfK3s && problem.startsWith("no schema of ")),
+      ),
+    ),
   ],
 };
 

@@ -32,11 +32,15 @@ function below(schema: Json, value: unknown, path: string): readonly string[] {
 
 const environment = new Environment({ unlistedVariablesAreDyn: true });
 
+/** The library's `has()` fails on a path through a list, which the Gateway API's rules have. Objects are maps here, so `in` says the same. */
+const withoutNestedHas = (rule: string): string =>
+  rule.replaceAll(/\bhas\(([\w.]+\[\d+\][\w.]*)\.(\w+)\)/g, '("$2" in $1)');
+
 function broken(validation: Json, schema: Json, value: unknown): string[] {
   const rule = textAt(validation, "rule") ?? "";
   if (/\boldSelf\b/.test(rule) && validation["optionalOldSelf"] !== true) return [];
   try {
-    if (environment.parse(rule)({ self: celValue(value, schema) }) === true) return [];
+    if (environment.parse(withoutNestedHas(rule))({ self: celValue(value, schema) }) === true) return [];
     return [`${quote(value)} breaks its rule: ${textAt(validation, "message") ?? rule}`];
   } catch (error) {
     const [reason = ""] = (error instanceof Error ? error.message : String(error)).split("\n");

@@ -43,16 +43,17 @@ export const certManager = defineService<Args>({
   name: "cert-manager",
   summary: "cert-manager issues and renews certificates, from the site's own CA and from Let's Encrypt.",
   schema,
-  requires: ({ acme }) => (acme === undefined || statedServer(acme) !== undefined ? [] : ["dnsZones"]),
+  requires: ({ acme }) => (acme === undefined || (statedServer(acme) ?? acme.http01) !== undefined ? [] : ["dnsZones"]),
   provides: ["certificates"],
   offers: (context) => {
-    const found = publicZones(context);
+    const { acme } = context.args;
     return {
       certificates: {
         internalIssuer,
         keysIn: context.namespace,
         ca: generated(caName(context.instance), "certificate"),
-        ...(found === undefined ? {} : { publicIssuer, publicZones: found.zones }),
+        ...(acme && { publicIssuer, publicZones: publicZones(context)?.zones ?? [] }),
+        ...(acme?.http01 && { http01: acme.http01 }),
       },
     };
   },
@@ -74,8 +75,13 @@ export const certManager = defineService<Args>({
   ],
 });
 
-function check({ args, from }: Context): Finding[] {
+function check(context: Context): Finding[] {
+  const { args } = context;
   const { kind = "cloudflare", zones = [] } = (args.acme && statedServer(args.acme)) ?? {};
+  return [...privateZones(context, kind, zones), ...privateZones(context, "http01", args.acme?.http01?.zones ?? [])];
+}
+
+function privateZones({ from }: Context, kind: string, zones: readonly string[]): Finding[] {
   return zones
     .map((zone, index) => ({ zone, at: below(from, "acme", kind, "zones", index) }))
     .filter(({ zone }) => isPrivateZone(zone))

@@ -9,7 +9,7 @@ import {
 
 import { statedServer } from "../zones/schema.ts";
 import { type Args } from "./schema.ts";
-import { solverFor } from "./solvers.ts";
+import { httpSolver, solverFor } from "./solvers.ts";
 
 type Context = ServiceContext<Args>;
 type DnsZones = OfferOf<"dnsZones">;
@@ -61,20 +61,25 @@ export function internalCa({ instance, namespace, from }: Context): ObjectPlan[]
 /** The zones that public names may be in, and who answers for them: as it is stated, or as it is offered. */
 export function publicZones({ args, needs }: Pick<Context, "args" | "needs">): DnsZones | undefined {
   if (args.acme === undefined) return undefined;
-  return statedServer(args.acme) ?? needs.get("dnsZones");
+  return statedServer(args.acme) ?? (args.acme.http01 === undefined ? needs.get("dnsZones") : undefined);
 }
 
 export function publicAuthority(context: Context, acme: NonNullable<Args["acme"]>): ObjectPlan[] {
   const { instance, from } = context;
   const found = publicZones(context);
-  if (found === undefined) return [];
-  const { holder, data, dns01 } = solverFor(found.server, instance);
+  const byDns = found === undefined ? [] : [{ ...solverFor(found.server, instance), zones: found.zones }];
+  const solvers = [
+    ...byDns.map(({ zones, dns01 }) => ({ selector: { dnsZones: zones }, dns01 })),
+    ...(acme.http01 === undefined
+      ? []
+      : [{ selector: { dnsZones: acme.http01.zones }, http01: httpSolver(acme.http01.ingress) }]),
+  ];
   const server = acme.server === "production" || acme.server === "staging" ? letsEncrypt[acme.server] : acme.server;
   return [
-    opaqueSecret(context, { id: holder.id, name: holder.name, data }),
+    ...byDns.map(({ holder, data }) => opaqueSecret(context, { ...holder, data })),
     {
       id: "issuer-public",
-      after: [`release/${instance}`, `object/${holder.id}`],
+      after: [`release/${instance}`, ...byDns.map(({ holder }) => `object/${holder.id}`)],
       from,
       manifest: {
         apiVersion: "cert-manager.io/v1",
@@ -85,7 +90,7 @@ export function publicAuthority(context: Context, acme: NonNullable<Args["acme"]
             server,
             email: acme.email,
             privateKeySecretRef: { name: `${instance}-acme-account` },
-            solvers: [{ selector: { dnsZones: found.zones }, dns01 }],
+            solvers,
           },
         },
       },

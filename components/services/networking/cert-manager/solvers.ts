@@ -38,3 +38,14 @@ export function solverFor(server: ZoneServer, instance: string): Solver {
   };
   return { holder, data: { secret: secret(key.secret) }, dns01: { rfc2136 } };
 }
+
+/** https://cert-manager.io/docs/configuration/acme/http01/ */
+export const httpSolver = (className: string): Values => ({
+  ingress: {
+    // As an annotation: a public Traefik has no right to read IngressClasses.
+    class: className,
+    // The default would open a port on every node.
+    serviceType: "ClusterIP",
+    ingressTemplate: { metadata: { annotations: { "traefik.ingress.kubernetes.io/router.entrypoints": "web" } } },
+  },
+});

@@ -10,6 +10,7 @@ import {
 } from "@isthmus/core";
 import { federationExports, federationPort } from "./federation.ts";
 import {
+  grafanaUrl,
   checkMonitoring,
   monitoringNames,
   monitoringSchema,
@@ -122,13 +123,14 @@ function generates(context: MonitoringContext): Generated[] {
   ];
 }
 
-function afterwards({ instance, namespace, args, site }: MonitoringContext): string[] {
+function afterwards(context: MonitoringContext): string[] {
+  const { instance, namespace, args, site } = context;
   const { grafanaAdmin } = monitoringNames(instance);
   const password = `kubectl -n ${namespace} get secret ${grafanaAdmin} -o jsonpath='{.data.password}' | base64 -d`;
   return [
     ...(args.grafana === undefined
       ? []
-      : [`Grafana: https://${args.grafana.hostName}, user admin, password: ${password}`]),
+      : [`Grafana: ${grafanaUrl(context, args.grafana)}, user admin, password: ${password}`]),
     ...(args.alerts === undefined
       ? ["alerts go nowhere: set `alerts.discord`, `alerts.mail` or `alerts.webhook` to receive them"]
       : [`see whether alerts arrive: ${isthmus} alert ${site.name}`]),

@@ -4,7 +4,7 @@ import { adminPassword } from "./grafana-password.ts";
 import { historyNames, ports } from "./history/names.ts";
 import { sidecarService, sidecarSpec } from "./history/sidecar.ts";
 import { people } from "./receivers.ts";
-import { monitoringNames, urlsOfAlerts, type MonitoringContext } from "./schema.ts";
+import { grafanaUrl, monitoringNames, urlsOfAlerts, type MonitoringContext } from "./schema.ts";
 import { configReloader, grafanaSidecar, stackPlaces, webhookJob } from "./workloads.ts";
 import { charts } from "../pins.ts";
 
@@ -164,7 +164,7 @@ function grafana(context: MonitoringContext): Values {
     sidecar: { resources: grafanaSidecar, dashboards: { searchNamespace: namespace } },
     ...dataSources(context),
     "grafana.ini": {
-      server: { domain: args.grafana.hostName, root_url: `https://${args.grafana.hostName}/` },
+      server: { domain: args.grafana.hostName, root_url: `${grafanaUrl(context, args.grafana)}/` },
       analytics: { check_for_updates: false, reporting_enabled: false },
       users: { allow_sign_up: false },
       "auth.anonymous": { enabled: false },

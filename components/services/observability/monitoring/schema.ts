@@ -152,3 +152,12 @@ export function monitoringNames(instance: string) {
 
 /** The job of what is fetched from a site: `up` of it says whether the site can be reached. */
 export const fetchJob = (site: string): string => `site-${site}`;
+
+/** Grafana's URL, with the port of an ingress that is on the overlay. */
+export function grafanaUrl(
+  { needs }: MonitoringContext,
+  { hostName, exposure }: NonNullable<MonitoringArgs["grafana"]>,
+): string {
+  const { overlayPort } = needs.get(`ingress/${exposure}`);
+  return `https://${hostName}${overlayPort === undefined ? "" : `:${overlayPort}`}`;
+}

@@ -1,0 +1,85 @@
+import { confined } from "./confined.ts";
+import { hashOf } from "./data-hash.ts";
+import type { ObjectPlan, Values } from "./plan.ts";
+import type { ServiceContext } from "./service.ts";
+
+/** A program that needs no chart: one unprivileged container without access to the API server. */
+interface PlainServer {
+  /** Its name in the footprint. */
+  readonly workload: string;
+  /** Of its objects. */
+  readonly name: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly annotations?: Values;
+  /** The numeric user that it runs as. */
+  readonly user: number;
+  /** Without name, resources and security context. */
+  readonly container: Values;
+  /** Mounted as /config/config.yaml; a change restarts the pods. Nothing secret. */
+  readonly config?: Values;
+  /** Where it may write, and how much. Lost with the pod. */
+  readonly scratch?: { readonly path: string; readonly size: string };
+  readonly after?: readonly string[];
+}
+
+const pod = "spec.template.spec";
+
+const places = {
+  rollout: "spec.strategy",
+  replicas: "spec.replicas",
+  tolerations: `${pod}.tolerations`,
+  affinity: `${pod}.affinity`,
+  limits: `${pod}.containers.0.resources.limits`,
+  requests: `${pod}.containers.0.resources.requests`,
+};
+
+/** Its ConfigMap, if any, and its Deployment, whose id is the workload's name. */
+export function plainServer(
+  { namespace, from }: Pick<ServiceContext<unknown>, "namespace" | "from">,
+  server: PlainServer,
+): ObjectPlan[] {
+  const { workload, name, labels, config, after = [] } = server;
+  const metadata = { name, namespace, labels };
+  const data = { "config.yaml": JSON.stringify(config, undefined, 2) };
+  const maps =
+    config === undefined
+      ? []
+      : [{ id: `${workload}-config`, from, manifest: { apiVersion: "v1", kind: "ConfigMap", metadata, data } }];
+  const annotations = { ...server.annotations, ...(config && { "isthmus.dev/config": hashOf(config).slice(0, 12) }) };
+  const spec = {
+    selector: { matchLabels: labels },
+    template: { metadata: { labels, annotations }, spec: podOf(server) },
+  };
+  return [
+    ...maps,
+    {
+      id: workload,
+      from,
+      after: [...after, ...maps.map(({ id }) => `object/${id}`)],
+      pods: { [workload]: places },
+      manifest: { apiVersion: "apps/v1", kind: "Deployment", metadata, spec },
+    },
+  ];
+}
+
+function podOf({ workload, name, user, container, config, scratch }: PlainServer): Values {
+  const mounted = [
+    ...(config === undefined ? [] : [{ mountPath: "/config", volume: { name: "config", configMap: { name } } }]),
+    ...(scratch === undefined
+      ? []
+      : [{ mountPath: scratch.path, volume: { name: "scratch", emptyDir: { sizeLimit: scratch.size } } }]),
+  ];
+  const volumeMounts = mounted.map(({ mountPath, volume }) => ({ name: volume.name, mountPath }));
+  return {
+    automountServiceAccountToken: false,
+    enableServiceLinks: false,
+    securityContext: {
+      seccompProfile: { type: "RuntimeDefault" },
+      runAsNonRoot: true,
+      runAsUser: user,
+      runAsGroup: user,
+    },
+    containers: [{ name: workload, ...container, securityContext: confined, volumeMounts }],
+    volumes: mounted.map(({ volume }) => volume),
+  };
+}

@@ -1,0 +1,95 @@
+import {
+  defineService,
+  podFragment,
+  type ClaimContext,
+  type ObjectPlan,
+  type Values,
+  type Workload,
+} from "@isthmus/core";
+import type { z } from "zod";
+import { check } from "./checks.ts";
+import { dashboard } from "./dashboard.ts";
+import { entryMiddlewares } from "./middlewares.ts";
+import { classOf } from "./names.ts";
+import { claims, grants, offers, serviceValues } from "./reach.ts";
+import { routeObjects, tlsOptions } from "./routes.ts";
+import { settings, type Context } from "./schema.ts";
+import { proxy } from "./workloads.ts";
+
+const schema = settings.pick({
+  pool: true,
+  address: true,
+  replicas: true,
+  rateLimit: true,
+  authentication: true,
+  allowedSources: true,
+});
+
+type Args = z.infer<typeof schema>;
+
+/** Never public: it is the default IngressClass, so any chart's Ingress would be on the internet. */
+const asTraefik = <Given extends ClaimContext<Args>>(context: Given) =>
+  ({ ...context, bundled: true, args: { ...context.args, exposure: "private", plainIngress: true } }) as const;
+
+/** The Traefik that k3s installs, configured by a HelmChartConfig: https://docs.k3s.io/networking/networking-services */
+export const k3sTraefik = defineService<Args>({
+  name: "k3s-traefik",
+  summary: "The Traefik that comes with k3s serves the site's private routes over TLS.",
+  schema,
+  broughtByK3s: { disabledBy: "traefik", optIn: true },
+  requires: () => ["certificates"],
+  claims: (context) => claims(asTraefik(context)),
+  provides: ["ingress/private"],
+  notAdvised: ["ingress/private"],
+  check: (context) => check(asTraefik(context)),
+  offers: (context) => offers(asTraefik(context)),
+  grants: (context) => grants(asTraefik(context)),
+  footprint: (context) => ({ workloads: [workload(asTraefik(context))], podSecurity: "privileged" }),
+  dashboard,
+  charts: () => [],
+  objects: (context) => [config, tlsOptions, routeObjects].flatMap((make) => make(asTraefik(context))),
+});
+
+/** The chart labels its pods with release and namespace. */
+const workload = (context: Context): Workload => proxy({ ...context, instance: "traefik-kube-system" });
+
+/** The chart's version comes with that of k3s, and its keys for entry points differ between versions: Traefik's own flags do not. */
+function values(context: Context): Values {
+  const { replicas, requests, limits, affinity, tolerations, rollout } = podFragment(
+    workload(context),
+    context.site.name,
+  );
+  return {
+    deployment: { replicas },
+    resources: { requests, limits },
+    affinity,
+    tolerations,
+    updateStrategy: rollout,
+    podDisruptionBudget: { enabled: context.args.replicas > 1, maxUnavailable: 1 },
+    service: serviceValues(context),
+    providers: { kubernetesIngress: { ingressClass: classOf(context) } },
+    additionalArguments: [
+      "--entryPoints.web.http.redirections.entryPoint.to=:443",
+      "--entryPoints.web.http.redirections.entryPoint.scheme=https",
+      "--entryPoints.websecure.asDefault=true",
+      `--entryPoints.websecure.http.middlewares=${entryMiddlewares(context).join(",")}`,
+    ],
+  };
+}
+
+function config(context: Context): ObjectPlan {
+  const fixed = { byChart: "k3s installs it with the placement that the service itself states" };
+  return {
+    id: "config",
+    from: context.from,
+    pods: {
+      traefik: { replicas: fixed, requests: fixed, limits: fixed, affinity: fixed, tolerations: fixed, rollout: fixed },
+    },
+    manifest: {
+      apiVersion: "helm.cattle.io/v1",
+      kind: "HelmChartConfig",
+      metadata: { name: "traefik", namespace: "kube-system" },
+      spec: { valuesContent: JSON.stringify(values(context), undefined, 2) },
+    },
+  };
+}
