@@ -11,6 +11,7 @@ import {
   type SourcePath,
 } from "@isthmus/core";
 import { sizesOf } from "@isthmus/hosts";
+import { spreadHost } from "@isthmus/proxmox";
 import type { SiteSettings } from "./site-schema.ts";
 
 type NodeSettings = SiteSettings["nodes"][string];
@@ -92,7 +93,9 @@ type Stands = Pick<Node, "host" | "architecture" | "cpu" | "memory" | "disks" | 
 function whereItStands({ name, node, settings, from }: Stated): Stands {
   if (node.vm !== undefined) {
     const sizesFrom = below(from, "vm");
-    const { host, cores, memory, disk, data, ...vm } = node.vm;
+    // A VM without any host is reported by the rule unknown-host.
+    const spread = spreadHost(node.vm.id, settings.proxmox?.spreadOver) ?? "";
+    const { host = spread, cores, memory, disk, data, ...vm } = node.vm;
     const architecture = settings.hosts[host]?.architecture ?? "amd64";
     return { host, architecture, cpu: `${cores}`, memory, disks: disksOf({ disk, data }, sizesFrom), sizesFrom, vm };
   }

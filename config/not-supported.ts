@@ -72,26 +72,6 @@ export const notSupported: readonly NotSupported[] = [
     keys: ["clusterdomain", "k3sclusterdomain", "clusterdnsdomain"],
   },
   {
-    topic: "passing GPUs, USB or other devices through to VMs",
-    so: "a VM has processors, memory and disks, and no device of its host",
-    instead:
-      "make the computer that has the device a node of its own, with `machine` and a label that its pods ask for",
-    keys: [
-      ...["gpu", "gpus", "hostpci", "hostpci0", "pci", "pcidevices", "pcipassthrough", "gpupassthrough", "usb"],
-      ...["usb0", "usbdevice", "usbdevices", "usbpassthrough", "passthrough", "hostdevices", "nvidia"],
-      ...["nvidiaruntime", "defaultruntime", "mdev", "vgpu"],
-    ],
-  },
-  {
-    topic: "a separate storage for each Proxmox host",
-    so: "storages are named once for all hosts of a site",
-    instead: "give the storage the same name on each host, and write it in `proxmox.datastores`",
-    keys: [
-      ...["storage", "storages", "datastore", "datastores", "datastoreid", "storagepool", "diskstorage", "vmstorage"],
-      ...["storagelocation", "isostorage", "snippetsstorage"],
-    ],
-  },
-  {
     topic: "other DNS providers than Cloudflare, Route 53 and RFC 2136 for DNS-01",
     so: "Let's Encrypt verifies by DNS-01 that a zone is yours, so that no port has to be open for it",
     instead:

@@ -141,10 +141,10 @@ function planSite(
   const { facts } = stated;
   // What runs there is planned first: hosts are prepared for it.
   const services = planSiteServices(stated, names);
-  const machines = planSiteMachines(stated.site, facts.domain);
   const preparation = planPreparation(facts, services.plan);
   const cluster = planSiteCluster(stated.site, namesOnHosts(stated.site, stated.plans, names.all));
   const firewall = planFirewall({ ...model, site: stated.site, services: services.plan });
+  const machines = planSiteMachines(stated.site, facts.domain, { services: services.plan, firewall });
   const plan: SitePlan = {
     site: statementOf(stated.site),
     facts,

@@ -28,6 +28,13 @@ export function onHosts(service: ServicePlan): readonly OnHosts[] {
   }));
 }
 
+/** Ports that nodes forward to pods with a network of their own. */
+export const forwardedHostPorts = ({ privileges }: ServicePlan): readonly number[] => {
+  const stated = privileges.hostAccess ?? [];
+  const inNetwork = stated.filter(({ has }) => has.includes("hostNetwork")).map(({ pods }) => pods);
+  return stated.filter(({ pods }) => !inNetwork.includes(pods)).flatMap(({ has }) => has.flatMap(portOf));
+};
+
 function portOf(access: string): readonly number[] {
   const [, port] = /^hostPort (\d+)$/.exec(access) ?? [];
   return port === undefined ? [] : [Number(port)];

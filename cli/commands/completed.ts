@@ -12,6 +12,7 @@ import { command as image } from "./image.ts";
 import { command as init } from "./init.ts";
 import { command as pins } from "./pins.ts";
 import { command as policy } from "./policy.ts";
+import { command as powerCycle } from "./power-cycle.ts";
 import { command as preview } from "./preview.ts";
 import { command as recover } from "./recover.ts";
 import { command as restore } from "./restore.ts";
@@ -40,6 +41,7 @@ export const completed: readonly Verb[] = [
   snapshot,
   restore,
   updateOs,
+  powerCycle,
   rotateCertificates,
   recover,
   state,

@@ -4,7 +4,8 @@ import { config, sites } from "../lib/command/shared.ts";
 export const command = declare({
   name: "doctor",
   summary: "checks, before anything is built, that what sites need is there",
-  notes: "It changes nothing.",
+  notes:
+    "It asks chart repositories and each Proxmox, and changes nothing. For a site with VMs it reads the API token from the site's secrets.",
   arguments: { sites },
   options: { config },
   examples: ["doctor", "doctor site-a"],

@@ -33,6 +33,15 @@ export interface NodeVm {
   readonly startOrder?: number | undefined;
   /** Default: Proxmox chooses one. */
   readonly mac?: string | undefined;
+  /** Storage of its disks. Default: that of its host. */
+  readonly datastore?: string | undefined;
+  /** Names of Proxmox' resource mappings. Default: none. */
+  readonly usb?: readonly string[] | undefined;
+  readonly pci?: readonly string[] | undefined;
+  /** Hosts on which Proxmox restarts it while its own is down. Default: none. */
+  readonly failoverTo?: readonly string[] | undefined;
+  /** Further tags in Proxmox. Default: none. */
+  readonly tags?: readonly string[] | undefined;
   /** Another word replaces the VM. */
   readonly rebuild?: string | undefined;
 }

@@ -48,7 +48,7 @@ const refusal = `		ip saddr @site meta l4proto tcp reject with tcp reset
 `;
 
 /** Offers of DHCP, for both families, and names of the local network (mDNS). */
-const alwaysOpen = [68, 546, 5353] as const;
+export const alwaysOpen = [68, 546, 5353] as const;
 
 /** Whoever listens on a port that a Service could have is asked by the same way. */
 const mayBeForwarded = ({ port }: Opening): boolean => Number(port) >= 30000 && Number(port) <= 32767;

@@ -1,5 +1,7 @@
 import { below, eitherKey, quote, type Finding } from "@isthmus/core";
-import type { SiteVms, VmNode } from "./plan.ts";
+import { checkDevices } from "./devices.ts";
+import { checkFailover } from "./ha.ts";
+import type { SiteVms, VmNode } from "./plan-types.ts";
 import { defineRule } from "./rules.ts";
 
 const vmIdTwiceRule = defineRule({
@@ -22,9 +24,9 @@ export const macTwiceRule = defineRule({
 
 type Checked = Pick<SiteVms, "proxmox" | "nodes">;
 
-/** What a schema cannot check: ids and MAC addresses that are used twice. */
+/** What a schema cannot check: ids and MAC addresses that are used twice, devices, failover. */
 export function checkVms(site: Checked): readonly Finding[] {
-  return [...vmIdsTwice(site), ...macsTwice(site)];
+  return [...vmIdsTwice(site), ...macsTwice(site), ...checkDevices(site), ...checkFailover(site)];
 }
 
 /** Ids are unique in a Proxmox cluster; a host with an API of its own is outside it. */

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { parse } from "yaml";
 import { maskedUserData, renderUserData } from "./cloud-init.ts";
 import { exampleSite, planOf } from "./testing.ts";
-import { planVms, type SiteVms } from "./plan.ts";
+import { planVms } from "./plan.ts";
+import type { SiteVms } from "./plan-types.ts";
 
 const agentText = `#cloud-config
 hostname: k3s-a-agent-1

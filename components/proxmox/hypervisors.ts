@@ -9,7 +9,7 @@ import {
   type Input,
   type Output,
 } from "@pulumi/pulumi";
-import type { ImagePlan, VmsPlan } from "./plan.ts";
+import type { ImagePlan, VmsPlan } from "./plan-types.ts";
 import type { ApiSettings } from "./schema.ts";
 
 export interface HypervisorsArgs {

@@ -1,21 +1,16 @@
 export { checkVms, macTwiceRule } from "./check.ts";
+export { clustersOf, type ProxmoxCluster } from "./clusters.ts";
+export { spreadHost } from "./hosts.ts";
+export { grantCommands, neededGrants, type Grant } from "./privileges.ts";
+export { vmSchema } from "./vm-schema.ts";
 export { hostKeyName, maskedUserData, renderMetaData, renderUserData } from "./cloud-init.ts";
-export {
-  planVms,
-  type HostFile,
-  type ImagePlan,
-  type SiteVms,
-  type VmDisk,
-  type VmNode,
-  type VmPlan,
-  type VmsPlan,
-} from "./plan.ts";
+export { planVms } from "./plan.ts";
+export type { HostFile, ImagePlan, SiteVms, VmDisk, VmFirewallRule, VmNode, VmPlan, VmsPlan } from "./plan-types.ts";
 export {
   hypervisorSchema,
   hypervisorsOf,
   proxmoxSchema,
   segmentShape,
-  vmSchema,
   type ApiSettings,
   type ProxmoxSettings,
 } from "./schema.ts";

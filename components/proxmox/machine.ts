@@ -11,10 +11,11 @@ import {
   type Output,
 } from "@pulumi/pulumi";
 import { PrivateKey } from "@pulumi/tls/privateKey.js";
+import { registerFirewall } from "./attachments.ts";
 import { renderMetaData, renderUserData } from "./cloud-init.ts";
 import type { Hypervisor } from "./hypervisors.ts";
 import type { Segment } from "./networks.ts";
-import type { HostFile, VmPlan } from "./plan.ts";
+import type { HostFile, VmPlan } from "./plan-types.ts";
 
 export interface MachineArgs {
   readonly plan: VmPlan;
@@ -40,6 +41,7 @@ export class Machine extends ComponentResource implements MachineConnection {
     const key = this.makeHostKey(name);
     const files = this.cloudInitFiles(name, { plan, hypervisor, key });
     this.vm = this.makeVm(name, args, files);
+    registerFirewall({ plan, vm: this.vm, provider: hypervisor.provider }, this);
 
     this.name = plan.name;
     this.address = plan.address.split("/")[0] ?? "";
@@ -125,6 +127,29 @@ const networkDevice = ({ bridge, vlan }: Segment) => ({
 const ipConfig = (config: { readonly address: string; readonly gateway?: string }) =>
   familyOf(config.address.split("/")[0] ?? "") === "ipv6" ? { ipv6: config } : { ipv4: config };
 
+/** A card without an address is not filtered: what arrives there is for pods with addresses of their own. */
+function devices(plan: VmPlan): Pick<VmLegacyArgs, "networkDevices" | "usbs" | "hostpcis"> {
+  const filtered = plan.firewall === undefined ? {} : { firewall: true };
+  // The provider sends rombar=0 unless told otherwise, although Proxmox' default is 1.
+  const hostpcis = plan.pci?.map((mapping, index) => ({
+    device: `hostpci${index}`,
+    mapping,
+    pcie: true,
+    rombar: true,
+  }));
+  return {
+    networkDevices: [
+      { ...networkDevice(plan), ...filtered, ...(plan.mac === undefined ? {} : { macAddress: plan.mac }) },
+      ...(plan.alsoIn ?? []).map((card) => ({
+        ...networkDevice(card),
+        ...(card.address === undefined ? {} : filtered),
+      })),
+    ],
+    ...(plan.usb && { usbs: plan.usb.map((mapping) => ({ mapping })) }),
+    ...(hostpcis && { hostpcis }),
+  };
+}
+
 /** The plan in the provider's terms. File ids are plain text, not outputs: a file that is written anew replaces no VM. */
 function vmArgs(plan: VmPlan): VmLegacyArgs {
   return {
@@ -135,7 +160,7 @@ function vmArgs(plan: VmPlan): VmLegacyArgs {
     description: "Managed by Isthmus: change the stack file, not the VM.",
     tags: [...plan.tags],
     onBoot: true,
-    startup: { order: plan.startOrder },
+    ...(plan.startOrder === undefined ? {} : { startup: { order: plan.startOrder } }),
     cpu: { cores: plan.cores, type: plan.cpuType },
     memory: { dedicated: plan.memoryMebibytes },
     machine: "q35",
@@ -151,10 +176,7 @@ function vmArgs(plan: VmPlan): VmLegacyArgs {
       iothread: true,
       ...(disk.image === undefined ? {} : { importFrom: disk.image }),
     })),
-    networkDevices: [
-      { ...networkDevice(plan), ...(plan.mac === undefined ? {} : { macAddress: plan.mac }) },
-      ...(plan.alsoIn ?? []).map(networkDevice),
-    ],
+    ...devices(plan),
     initialization: {
       datastoreId: plan.disks[0]?.datastore ?? "",
       // By their place in the list they belong to the devices: one without an address has an entry, too.

@@ -1,8 +1,11 @@
 import { lookUp } from "@isthmus/core";
+import { Job } from "@muhlba91/pulumi-proxmoxve/backup/job.js";
 import { ComponentResource, type ComponentResourceOptions } from "@pulumi/pulumi";
+import { registerHa } from "./attachments.ts";
+import { clustersOf, type ProxmoxCluster } from "./clusters.ts";
 import { Hypervisors, type HypervisorsArgs } from "./hypervisors.ts";
 import { Machine } from "./machine.ts";
-import type { VmsPlan } from "./plan.ts";
+import type { VmsPlan } from "./plan-types.ts";
 
 export type MachinesArgs = HypervisorsArgs;
 
@@ -15,7 +18,21 @@ export class Machines extends ComponentResource {
     super("isthmus:proxmox:Machines", name, { site: args.plan.site }, options);
     const hypervisors = new Hypervisors(`${name}-hypervisors`, args, { parent: this });
     this.machines = this.inLanes(args.plan, hypervisors);
+    for (const cluster of clustersOf(args.plan)) this.clusterWide(cluster, args.plan, hypervisors);
     this.registerOutputs({});
+  }
+
+  private clusterWide({ name, vms, ha }: ProxmoxCluster, { site, backup }: VmsPlan, { hosts }: Hypervisors): void {
+    const { provider } = lookUp(hosts, vms[0]?.host ?? "", "Proxmox host");
+    const made = vms.map((plan) => ({ plan, provider, vm: lookUp(this.machines, plan.name, "machine").vm }));
+    if (ha !== undefined) registerHa({ site, ha, vms: made }, this);
+    if (backup === undefined) return;
+    const { id: resourceId, ...job } = backup;
+    new Job(
+      `${site}-${name}-backup`,
+      { resourceId, ...job, enabled: true, mode: "snapshot", repeatMissed: true },
+      { parent: this, provider, deleteBeforeReplace: true },
+    );
   }
 
   private inLanes({ vms, lanes }: VmsPlan, hypervisors: Hypervisors): Readonly<Record<string, Machine>> {

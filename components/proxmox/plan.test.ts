@@ -4,7 +4,8 @@ import fc from "fast-check";
 import { checkVms } from "./check.ts";
 import { renderMetaData } from "./cloud-init.ts";
 import { exampleSite, planOf } from "./testing.ts";
-import { cloneLanes, planVms, type SiteVms, type VmNode } from "./plan.ts";
+import { cloneLanes, planVms } from "./plan.ts";
+import type { SiteVms, VmNode } from "./plan-types.ts";
 
 describe("the plan of a VM", () => {
   it("is its own facts and the site's", () => {

@@ -8,7 +8,8 @@ import {
   type ResourceTransformationArgs,
 } from "@pulumi/pulumi";
 import { Machines } from "./machines.ts";
-import { planVms, type SiteVms } from "./plan.ts";
+import { planVms } from "./plan.ts";
+import type { SiteVms } from "./plan-types.ts";
 
 /** What the engine would be told of a resource. */
 interface Registered {

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { exampleSite } from "./testing.ts";
 import { replacementsOf, type BuiltVm } from "./replacement.ts";
-import { planVms, type VmNode } from "./plan.ts";
+import { planVms } from "./plan.ts";
+import type { VmNode } from "./plan-types.ts";
 
 const built: ReadonlyMap<string, BuiltVm> = new Map([
   ["k3s-a-server-1", { vmId: 2010, rebuild: "", proxmoxNode: "pve1" }],

@@ -1,5 +1,5 @@
 import { below, lookUp, type SourcePath } from "@isthmus/core";
-import type { VmsPlan } from "./plan.ts";
+import type { VmsPlan } from "./plan-types.ts";
 
 /** A VM as the last runs left it: only what cannot be changed without replacing it. */
 export interface BuiltVm {

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { z } from "zod";
 import { exampleSettings } from "./testing.ts";
-import { proxmoxSchema, vmSchema } from "./schema.ts";
+import { proxmoxSchema } from "./schema.ts";
+import { vmSchema } from "./vm-schema.ts";
 
 /** Path and message of each issue. */
 function issues(schema: z.ZodType, value: unknown): [string, string][] {

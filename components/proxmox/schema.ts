@@ -1,8 +1,7 @@
-import { isHostKey, quantityPattern, shapes, urlShape, withMovedKeys } from "@isthmus/core";
+import { isHostKey, shapes, urlShape, withMovedKeys } from "@isthmus/core";
 import { z } from "zod";
-
-const name = (what: string) =>
-  z.string().regex(/^[A-Za-z0-9]([-_.A-Za-z0-9]{0,62}[A-Za-z0-9])?$/, `must be ${what}: letters, digits, - _ .`);
+import { backupSchema } from "./backup.ts";
+import { bridge, bytes, hostName, name, storage } from "./shapes.ts";
 
 const secretName = z
   .string()
@@ -42,10 +41,6 @@ const apiSchema = z.strictObject({
     .describe("Do not verify the API's certificate. Better: trust Proxmox' own CA, see docs/guide/proxmox.md."),
 });
 
-const bytes = z
-  .templateLiteral([z.number(), z.enum(["Mi", "Gi", "Ti"])], "must be an amount such as 8Gi")
-  .refine((value) => quantityPattern.bytes.test(value) && !value.startsWith("0"), "must be an amount such as 8Gi");
-
 /** A Proxmox host, under `hosts` of the site, by the name of the physical host. */
 export const hypervisorSchema = z.strictObject({
   address: shapes.address.describe("Its management address, at which SSH reaches it."),
@@ -69,6 +64,20 @@ export const hypervisorSchema = z.strictObject({
       "The host's own SSH public key, `ssh-ed25519 AAAA…`: `up` refuses to begin unless ~/.ssh/known_hosts has it, and then a host that shows another one is refused. Default: none: the first key that is seen is trusted.",
     ),
   api: apiSchema.optional().describe("An API of its own, for a host outside the cluster. Default: that of the site."),
+  datastores: z
+    .strictObject({
+      disks: storage.optional().describe("Storage of VM disks. Default: that of proxmox."),
+      snippets: storage.optional().describe("Storage with content Snippets. Default: that of proxmox."),
+      images: storage.optional().describe("Storage with content Import. Default: that of proxmox."),
+    })
+    .optional()
+    .describe("Storages of this host that differ from `proxmox.datastores`."),
+  bridges: z
+    .record(bridge, bridge)
+    .optional()
+    .describe(
+      "Bridges that have another name on this host, such as { vmbr0: vmbr1 }: the site's name, then the host's. Default: none.",
+    ),
 });
 
 const imageSchema = z.strictObject({
@@ -112,7 +121,6 @@ const adminSchema = z.strictObject({
     .describe("SSH public keys that may log in as that user. There is no password."),
 });
 
-const bridge = name("a network bridge");
 const vlan = z.int().min(1).max(4094);
 
 /** Where VMs find a network; stands at each network of the site. */
@@ -136,12 +144,12 @@ const proxmoxShape = z.strictObject({
     .describe("How cloud-init files are copied to Proxmox hosts: by SSH, as its API does not accept them."),
   datastores: z
     .strictObject({
-      disks: name("a Proxmox storage").default("local-lvm").describe("Storage of VM disks. Default: local-lvm."),
-      snippets: name("a Proxmox storage").default("local").describe("Storage with content Snippets. Default: local."),
-      images: name("a Proxmox storage").default("local").describe("Storage with content Import. Default: local."),
+      disks: storage.default("local-lvm").describe("Storage of VM disks. Default: local-lvm."),
+      snippets: storage.default("local").describe("Storage with content Snippets. Default: local."),
+      images: storage.default("local").describe("Storage with content Import. Default: local."),
     })
     .prefault({})
-    .describe("Proxmox storages, the same on each host."),
+    .describe("Proxmox storages, for hosts that name none of their own."),
   pool: name("a resource pool")
     .optional()
     .describe(
@@ -160,6 +168,42 @@ const proxmoxShape = z.strictObject({
     .boolean()
     .default(false)
     .describe("Installs and uses the QEMU guest agent. Nothing ever waits for it. Default: false."),
+  spreadOver: z
+    .array(hostName)
+    .min(1)
+    .optional()
+    .describe(
+      "Hosts for VMs without `vm.host`: consecutive ids go to consecutive hosts. Adding or removing a node moves no VM; editing this list does. Default: none.",
+    ),
+  defaultTags: z
+    .boolean()
+    .default(true)
+    .describe(
+      "Tags each VM with isthmus, its role and its site. For tags, the token needs VM.Config.Options on all VMs. Default: true.",
+    ),
+  defaultStartOrder: z
+    .boolean()
+    .default(true)
+    .describe(
+      "Hosts start servers before agents. For a start order, the token needs Sys.Modify on the datacenter. Default: true.",
+    ),
+  backup: backupSchema.optional().describe("A backup job for all VMs of `proxmox.pool`. Default: none."),
+  highAvailability: z
+    .boolean()
+    .default(false)
+    .describe(
+      "Proxmox HA restarts servers on their own hosts, and agents with `vm.failoverTo` on others. Needs Proxmox VE 9. Default: false.",
+    ),
+  firewall: z
+    .boolean()
+    .default(false)
+    .describe("Proxmox also enforces the site's `firewall`, outside the VMs. Default: false."),
+  snapshotBeforeUpdate: z
+    .boolean()
+    .default(false)
+    .describe(
+      "`update-os` takes a snapshot of each VM first, and deletes it when the node is healthy again. Default: false.",
+    ),
   parallelClones: z
     .int()
     .min(1)
@@ -177,49 +221,11 @@ export const proxmoxSchema = withMovedKeys(proxmoxShape, {
   },
 });
 
-const gibibytes = "must be whole Gi or Ti, such as 40Gi: Proxmox knows no smaller unit";
-const wholeGibibytes = z
-  .templateLiteral([z.number(), z.enum(["Gi", "Ti"])], gibibytes)
-  .refine((value) => quantityPattern.bytes.test(value) && !value.startsWith("0"), gibibytes);
-
-/** What makes a node a VM on Proxmox; set at the node. */
-export const vmSchema = z.strictObject({
-  host: name("the physical host's name").describe("The physical host it runs on: one of the site's hosts."),
-  id: z
-    .int()
-    .min(100, "must be 100 or more: Proxmox reserves lower ids")
-    .max(999_999_999)
-    .describe("VM id, unique in the Proxmox cluster. A change replaces the VM."),
-  cores: z.int().min(1).max(512).describe("CPU cores."),
-  memory: bytes.describe("Memory, such as 8Gi. All of it is reserved; a change waits for the next restart."),
-  disk: wholeGibibytes.describe("Size of the disk with the operating system, such as 40Gi. Can only grow."),
-  data: z
-    .strictObject({
-      size: wholeGibibytes.describe("Size of the data disk, such as 100Gi. Can only grow."),
-      mountPath: z
-        .string()
-        .regex(/^(\/[-._A-Za-z0-9]+)+$/, "must be an absolute path, such as /var/lib/longhorn")
-        .default("/var/lib/longhorn")
-        .describe("Where it is mounted. Default: /var/lib/longhorn."),
-      tags: shapes.diskTags.optional().describe("What Longhorn may choose it by, such as [nvme]. Default: none."),
-    })
-    .optional()
-    .describe("A second disk for data. A machine that has one is protected from deletion."),
-  startOrder: z
-    .int()
-    .min(1)
-    .optional()
-    .describe("Order in which its host starts it after a power cut. Default: servers 10, agents 20."),
-  mac: shapes.mac.optional().describe("MAC address, such as BC:24:11:00:20:10. Default: Proxmox chooses one."),
-  rebuild: z
-    .string()
-    .regex(/^[-._A-Za-z0-9]{1,64}$/, "must be a word, such as a date: 2026-11-21")
-    .optional()
-    .describe("Any word. Changing it replaces the VM, and its disks are lost. Change one at a time."),
-});
-
 /** What Proxmox is told of a host. */
-interface HypervisorSettings extends Pick<z.infer<typeof hypervisorSchema>, "address" | "hostKey" | "api"> {
+interface HypervisorSettings extends Pick<
+  z.infer<typeof hypervisorSchema>,
+  "address" | "hostKey" | "api" | "datastores" | "bridges"
+> {
   readonly node: string;
 }
 
@@ -233,9 +239,16 @@ export function hypervisorsOf(
   hosts: Readonly<Record<string, z.infer<typeof hypervisorSchema>>>,
 ): ProxmoxSettings["hypervisors"] {
   return Object.fromEntries(
-    Object.entries(hosts).map(([name, { node = name, address, hostKey, api }]) => [
+    Object.entries(hosts).map(([name, { node = name, address, hostKey, api, datastores, bridges }]) => [
       name,
-      { node, address, ...(hostKey === undefined ? {} : { hostKey }), ...(api === undefined ? {} : { api }) },
+      {
+        node,
+        address,
+        ...(hostKey === undefined ? {} : { hostKey }),
+        ...(api === undefined ? {} : { api }),
+        ...(datastores && { datastores }),
+        ...(bridges && { bridges }),
+      },
     ]),
   );
 }

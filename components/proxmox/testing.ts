@@ -1,5 +1,6 @@
 import type { NodeVm, SourcePath } from "@isthmus/core";
-import { planVms, type SiteVms, type VmNode, type VmPlan } from "./plan.ts";
+import { planVms } from "./plan.ts";
+import type { SiteVms, VmNode, VmPlan } from "./plan-types.ts";
 import { proxmoxSchema } from "./schema.ts";
 
 /** Settings as a stack file holds them: what tests spoil, one property at a time. */

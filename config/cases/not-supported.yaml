@@ -141,51 +141,6 @@ cluster-domain:
     problem: '"cluster-domain" is not supported (another cluster domain): names inside a cluster end in cluster.local at every site, and are known only there'
     fix: remove `cluster-domain`; use names in the site's own zone, which are known outside, too
 
-gpu:
-  base: vms-on-proxmox
-  edit:
-  - file: Pulumi.rack.yaml
-    replace: 'vm: { host: pve-2, id: 103,'
-    with: 'vm: { hostpci0: "01:00", host: pve-2, id: 103,'
-  expected:
-  - rule: not-supported
-    file: Pulumi.rack.yaml
-    line: 30
-    path: nodes.k3s-3.vm.hostpci0
-    value: '"hostpci0"'
-    problem: '"hostpci0" is not supported (passing GPUs, USB or other devices through to VMs): a VM has processors, memory and disks, and no device of its host'
-    fix: remove `hostpci0`; make the computer that has the device a node of its own, with `machine` and a label that its pods ask for
-
-usb:
-  base: vms-on-proxmox
-  edit:
-  - file: Pulumi.rack.yaml
-    replace: 'vm: { host: pve-2, id: 103,'
-    with: 'vm: { usb: ["1-2"], host: pve-2, id: 103,'
-  expected:
-  - rule: not-supported
-    file: Pulumi.rack.yaml
-    line: 30
-    path: nodes.k3s-3.vm.usb
-    value: '"usb"'
-    problem: '"usb" is not supported (passing GPUs, USB or other devices through to VMs): a VM has processors, memory and disks, and no device of its host'
-    fix: remove `usb`; make the computer that has the device a node of its own, with `machine` and a label that its pods ask for
-
-storage-of-a-host:
-  base: vms-on-proxmox
-  edit:
-  - file: Pulumi.rack.yaml
-    replace: 'pve-2: { address: 10.0.10.12,'
-    with: 'pve-2: { storage: local-zfs, address: 10.0.10.12,'
-  expected:
-  - rule: not-supported
-    file: Pulumi.rack.yaml
-    line: 9
-    path: hosts.pve-2.storage
-    value: '"storage"'
-    problem: '"storage" is not supported (a separate storage for each Proxmox host): storages are named once for all hosts of a site'
-    fix: remove `storage`; give the storage the same name on each host, and write it in `proxmox.datastores`
-
 dns-at-hetzner:
   base: public-routes
   edit:

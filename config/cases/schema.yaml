@@ -568,3 +568,18 @@ restored-to-a-time-to-come:
     value: '"2999-01-01T00:00:00Z"'
     problem: '"2999-01-01T00:00:00Z" is not valid'
     fix: 'set `until` to a time that has passed: without it, everything that is there comes back'
+
+raw-usb-device:
+  base: proxmox-cluster
+  edit:
+  - file: Pulumi.rack.yaml
+    replace: '[zigbee]'
+    with: '["1-2"]'
+  expected:
+  - rule: schema
+    file: Pulumi.rack.yaml
+    line: 43
+    path: nodes.agent-2.vm.usb.0
+    value: 1-2
+    problem: '"1-2" is not valid'
+    fix: '`usb.0` must be the name of a resource mapping (Datacenter → Resource Mappings), such as zigbee: Proxmox lets only root name a device by its address'

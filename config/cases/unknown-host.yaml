@@ -53,3 +53,48 @@ typo:
     value: '"pve2"'
     problem: '"pve2" is not a host of rack'
     fix: 'did you mean `pve-2`? Known: pve-1, pve-2'
+
+spread:
+  base: proxmox-cluster
+  edit:
+  - file: Pulumi.rack.yaml
+    replace: pve-2, pve-3]
+    with: pve-2, pve3]
+  expected:
+  - rule: unknown-host
+    file: Pulumi.rack.yaml
+    line: 20
+    path: proxmox.spreadOver.2
+    value: pve3
+    problem: '"pve3" is not a host of rack'
+    fix: 'did you mean `pve-3`? Known: pve-1, pve-2, pve-3'
+
+failover:
+  base: proxmox-cluster
+  edit:
+  - file: Pulumi.rack.yaml
+    replace: '[pve-2]'
+    with: '[pve2]'
+  expected:
+  - rule: unknown-host
+    file: Pulumi.rack.yaml
+    line: 39
+    path: nodes.agent-1.vm.failoverTo.0
+    value: pve2
+    problem: '"pve2" is not a host of rack'
+    fix: 'did you mean `pve-2`? Known: pve-1, pve-2, pve-3'
+
+not-stated:
+  base: vms-on-proxmox
+  edit:
+  - file: Pulumi.rack.yaml
+    replace: 'host: pve-2, '
+    with: ''
+  expected:
+  - rule: unknown-host
+    file: Pulumi.rack.yaml
+    line: 30
+    path: nodes.k3s-3.vm
+    value: k3s-3
+    problem: k3s-3 has no host
+    fix: add `host`, or list hosts in `proxmox.spreadOver`

@@ -94,16 +94,36 @@ const survivable = (voters: number): number => Math.ceil(voters / 2) - 1;
 /** What Proxmox takes for itself, in MiB: https://www.proxmox.com/en/products/proxmox-virtual-environment/requirements (2 GB). */
 const ownMemory = 2048;
 
-function hosts(site: SiteModel): Finding[] {
-  const placed = site.nodes.filter(({ vm }) => vm !== undefined);
-  const unknown = placed
+function unknownHosts(site: SiteModel): Finding[] {
+  const spread = site.proxmox?.spreadOver ?? [];
+  const named = [
+    ...spread.map((host, index) => ({ host, at: below(site.from, "proxmox", "spreadOver", index) })),
+    ...site.nodes.flatMap(({ vm, host, from }) => [
+      ...(vm === undefined || host === "" || spread.includes(host) ? [] : [{ host, at: below(from, "vm", "host") }]),
+      ...(vm?.failoverTo ?? []).map((other, index) => ({ host: other, at: below(from, "vm", "failoverTo", index) })),
+    ]),
+  ];
+  const unknown = named
     .filter(({ host }) => !Object.hasOwn(site.hosts, host))
-    .map(({ host, from }) => ({
+    .map(({ host, at }) => ({
       rule: unknownHostRule.id,
-      at: below(from, "vm", "host"),
+      at,
       problem: `"${host}" is not a host of ${site.name}`,
       fix: oneOf(host, Object.keys(site.hosts)) ?? `describe it under \`hosts\``,
     }));
+  const unplaced = site.nodes
+    .filter(({ host }) => host === "")
+    .map(({ name, from }) => ({
+      rule: unknownHostRule.id,
+      at: below(from, "vm"),
+      problem: `${name} has no host`,
+      fix: "add `host`, or list hosts in `proxmox.spreadOver`",
+    }));
+  return [...unknown, ...unplaced];
+}
+
+function hosts(site: SiteModel): Finding[] {
+  const placed = site.nodes.filter(({ vm }) => vm !== undefined);
   const wide = placed.flatMap(({ host, cpu, from }) => {
     const cores = site.hosts[host]?.cores;
     if (cores === undefined || toMillicores(cpu) <= 1000 * cores) return [];
@@ -133,7 +153,7 @@ function hosts(site: SiteModel): Finding[] {
       },
     ];
   });
-  return [...unknown, ...wide, ...crowded];
+  return [...unknownHosts(site), ...wide, ...crowded];
 }
 
 /** Cards of machines are known by them. VMs that have the same one are told of by their package. */

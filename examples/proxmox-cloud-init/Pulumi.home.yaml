@@ -16,6 +16,8 @@ config:
         token: { id: isthmus@pve!isthmus, secret: proxmoxToken }
       ssh: { user: isthmus, privateKey: proxmoxSshKey }
       pool: isthmus
+      backup: { storage: pbs, keep: { daily: 7, weekly: 4, monthly: 3 } }
+      snapshotBeforeUpdate: true
       image:
         url: https://cloud-images.ubuntu.com/releases/noble/release-20261017/ubuntu-24.04-server-cloudimg-amd64.img
         checksum: sha256:04e8f2461a16a44e78a370284471f29616cdd9baf1893df25807b71f985b6c94

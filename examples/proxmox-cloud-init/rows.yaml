@@ -41,10 +41,12 @@ nas:
   from: [home: services.jellyfin]
 pbs:
   says: Proxmox Backup Server
-  waits-for: backup jobs of VMs
+  shows: sites.home.nodes[?vm.backup.storage=='pbs' && vm.backup.keep."keep-daily"]
+  from: [home: proxmox.backup]
 snapshots:
   says: snapshots of VMs
-  waits-for: a snapshot of each VM before its upgrade
+  shows: sites.home.nodes[?vm.snapshotBeforeUpdate]
+  from: [home: proxmox.snapshotBeforeUpdate]
 etcd-backup:
   says: backups of etcd
   shows: >-

@@ -3,6 +3,7 @@ import { planMachine, type KnownMachine } from "@isthmus/hosts";
 import { checkVms, planVms, segmentOf, type SiteVms, type VmNode, type VmsPlan } from "@isthmus/proxmox";
 import type { SiteModel } from "../../config/load.ts";
 import { defineRule } from "../rules.ts";
+import { vmFirewalls, type Running } from "../vm-firewalls.ts";
 
 const proxmoxMissingRule = defineRule({
   id: "proxmox-missing",
@@ -28,6 +29,14 @@ const vmNetworksRule = defineRule({
   docs: "docs/guide/proxmox.md#networks",
 });
 
+const proxmoxPrerequisiteRule = defineRule({
+  id: "proxmox-prerequisite",
+  severity: "high",
+  summary: "Proxmox' backup job has a pool to back up, and its firewall knows every open port.",
+  fix: "Add what the message names, such as `proxmox.pool` or `firewall`.",
+  docs: "docs/guide/proxmox-operations.md#backups",
+});
+
 /** The machines of a site: VMs that are created, and existing machines. */
 export interface MachinesPlan {
   /** Absent where the site has no VMs. */
@@ -38,16 +47,55 @@ export interface MachinesPlan {
 export function planSiteMachines(
   site: SiteModel,
   domain: string,
+  running: Running,
 ): { plan: MachinesPlan; findings: readonly Finding[] } {
   const existing = site.nodes.flatMap(({ machine, ...node }) =>
     machine === undefined ? [] : [planMachine({ ...node, machine })],
   );
   const { vms, findings } = statedVms(site, domain);
   if (vms === undefined) return { plan: { existing }, findings };
-  const twice = checkVms(vms);
+  const mistakes = [...checkVms(vms), ...missingPrerequisites(site)];
   // A VM on a host that is not there is told by itself.
   const nodes = vms.nodes.filter(({ host }) => Object.hasOwn(vms.proxmox.hypervisors, host));
-  return { plan: { virtual: planVms({ ...vms, nodes }), existing }, findings: [...twice, ...findings] };
+  const virtual = planVms({
+    ...vms,
+    nodes,
+    voters: site.nodes.filter(({ role }) => role === "server").length,
+    hasReplicas: site.nodes.length > 1 && running.services.some(({ service }) => service === "longhorn"),
+    ...(vms.proxmox.firewall ? { firewalls: vmFirewalls(site, running) } : {}),
+  });
+  return { plan: { virtual, existing }, findings: [...mistakes, ...findings] };
+}
+
+function missingPrerequisites({ proxmox, firewall = false, kubernetes, from }: SiteModel): Finding[] {
+  const needs = [
+    {
+      key: "backup",
+      lacks: proxmox?.backup !== undefined && proxmox.pool === undefined,
+      problem: "the backup job covers the VMs of a pool, and the site has no pool",
+      fix: "add `proxmox.pool`; docs/guide/proxmox.md says how existing VMs are moved into it",
+    },
+    {
+      key: "firewall",
+      lacks: proxmox?.firewall === true && firewall === false,
+      problem: "Proxmox is to enforce the site's firewall, and the site has none",
+      fix: "add `firewall` to the site, or remove `proxmox.firewall`",
+    },
+    {
+      key: "firewall",
+      lacks: proxmox?.firewall === true && !kubernetes.disable.includes("servicelb"),
+      problem: "Proxmox' firewall would block the ports that ServiceLB opens on the nodes",
+      fix: "use `services.metallb` instead of ServiceLB, or remove `proxmox.firewall`",
+    },
+  ];
+  return needs
+    .filter(({ lacks }) => lacks)
+    .map(({ key, problem, fix }) => ({
+      rule: proxmoxPrerequisiteRule.id,
+      at: below(from, "proxmox", key),
+      problem,
+      fix,
+    }));
 }
 
 /** What the site's VMs are planned from, or why it does not suffice. */

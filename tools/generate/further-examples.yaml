@@ -25,6 +25,7 @@ site:
       until: 2027-06-30
   hosts:
     pve-2:
+      datastores: { snippets: nas, images: nas }
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFOVJtx5noboPwuxEGJsK+2DplvDXJqhiSzu7I5SxM3z
       api:
         endpoint: https://pve-2.site-a.home.arpa:8006
@@ -41,6 +42,9 @@ site:
     cpuType: host
     guestAgent: true
     parallelClones: 1
+    defaultTags: false
+    defaultStartOrder: false
+    backup: { storage: pbs, keep: { last: 3, monthly: 6, yearly: 1 } }
   nodes:
     vm:
       vm:

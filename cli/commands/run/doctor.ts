@@ -29,7 +29,9 @@ export async function doctor({ config, sites }: Options): Promise<ExitCode> {
 const isAsked = (sites: readonly string[], site: string): boolean => sites.length === 0 || sites.includes(site);
 
 function described(name: string, { fine, findings, missing }: CheckResult): string {
-  if (missing !== undefined) return `${name}: ${missing}`;
-  if (findings.length === 0) return `${name}: ${fine}.`;
-  return findings.map(({ what, problem, fix }) => `${name}: ${what}: ${problem}\n    ${fix}`).join("\n");
+  const lines = [
+    ...findings.map(({ what, problem, fix }) => `${what}: ${problem}\n    ${fix}`),
+    ...(missing === undefined ? [] : [missing]),
+  ];
+  return (lines.length === 0 ? [`${fine}.`] : lines).map((line) => `${name}: ${line}`).join("\n");
 }

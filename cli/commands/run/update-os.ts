@@ -1,7 +1,11 @@
 import { plannedNodes, type RebootPolicy, type UpdateRequest } from "@isthmus/k3s";
-import { deployedCluster } from "../../lib/cluster/deployed.ts";
+import type { VmsPlan } from "@isthmus/proxmox";
+import { declaredSite, deployedCluster } from "../../lib/cluster/deployed.ts";
 import { checkNodes, onlyIfAny } from "../../lib/cluster/node-options.ts";
 import { describeOsUpdate, lookForOsUpdates, updateOs } from "../../lib/cluster/update-os.ts";
+import { connect } from "../../lib/proxmox/connect.ts";
+import { removeLeftSnapshots, withSnapshots, type Snapshotting } from "../../lib/proxmox/update-snapshots.ts";
+import { remoteVms } from "../../lib/proxmox/vm.ts";
 import type { StackAt } from "../../lib/pulumi/stacks.ts";
 import { exitCode, say, type ExitCode } from "../../lib/command-line.ts";
 
@@ -14,7 +18,8 @@ interface Options extends StackAt {
 }
 
 export async function update(options: Options): Promise<ExitCode> {
-  const cluster = await deployedCluster(options);
+  const declared = declaredSite(options);
+  const cluster = await deployedCluster(options, declared);
   checkNodes(
     options.only,
     plannedNodes(cluster.plan).map(({ node }) => node.name),
@@ -29,7 +34,19 @@ export async function update(options: Options): Promise<ExitCode> {
   say(describeOsUpdate(cluster, looked, request));
   if (options.dryRun) return exitCode.fine;
   if (options.reboot === "always") say(`If this is interrupted, continue with: --since ${began.toISOString()}`);
-  await updateOs(cluster, { looked, request, manner: { say, rebootSeconds: options.wait } });
+  const snapshots = await snapshotting(options, declared.machines.virtual);
+  await removeLeftSnapshots(looked, snapshots);
+  await updateOs(cluster, {
+    looked,
+    request,
+    manner: { say, rebootSeconds: options.wait, around: withSnapshots(snapshots) },
+  });
   say("All these hosts are up to date and in service.");
   return exitCode.fine;
+}
+
+/** Proxmox is asked only if the site wants snapshots. */
+async function snapshotting(options: Options, plan: VmsPlan | undefined): Promise<Snapshotting> {
+  const connected = plan?.snapshotBeforeUpdate === true ? await connect(options, plan) : [];
+  return { vms: remoteVms(connected, { seconds: options.wait }), neverRestored: plan?.neverRestored ?? {}, say };
 }

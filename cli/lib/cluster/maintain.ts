@@ -12,13 +12,16 @@ export interface Manner {
   readonly say: (line: string) => void;
   /** How long a host may take to come back from its reboot, in seconds. */
   readonly rebootSeconds: number;
+  /** Does something before, after or instead of a step. Default: the step is run. */
+  readonly around?: (step: Step, run: () => Promise<void>) => Promise<void>;
 }
 
 /** Does the work node by node. A failure ends it before the next node. Every cause is a `UserError`. */
 export async function maintain(access: ClusterAccess, order: MaintenanceOrder, manner: Manner): Promise<void> {
+  const { around = (_step, run) => run() } = manner;
   await workThrough(order, async ({ node, steps, refused }: NodeWork) => {
     if (refused !== undefined) throw new UserError(`${node} is left as it is: ${refused}.`);
-    for (const step of steps) await doStep(access, step, manner);
+    for (const step of steps) await around(step, () => doStep(access, step, manner));
   });
 }
 

@@ -4,7 +4,7 @@ import { touches, type Difference } from "./differences.ts";
 export function noteOf(type: string, changed: readonly Difference[]): string | undefined {
   const isAbout = (...patterns: readonly string[]): boolean => changed.some(({ path }) => touches(path, patterns));
   if (type === "proxmoxve:index/vmLegacy:VmLegacy" && isAbout("cpu", "memory"))
-    return "cores and memory take effect when you restart the VM";
+    return "cores and memory take effect with the next power-cycle";
   if (type === "proxmoxve:index/fileLegacy:FileLegacy" || type === "proxmoxve:download/file:File")
     return "no VM changes until it is rebuilt";
   return undefined;

@@ -1,6 +1,6 @@
 import type { FleetPlan } from "../../../plan/plans.ts";
 
-/** What a check saw. Nothing is changed by asking, and nothing secret is asked for or told. */
+/** What a check saw. Nothing is changed by asking, and nothing secret is told. */
 export interface CheckResult {
   /** What was in order, in a line: `22 charts can be had`. */
   readonly fine: string;

@@ -31,6 +31,16 @@ const vm = z.strictObject({
   disks: z
     .array(z.strictObject({ datastore: says("The storage of Proxmox that it is on."), size: mebibytes("Its size.") }))
     .describe("Its disks, the one with the operating system first."),
+  backup: z
+    .strictObject({
+      storage: says("The Proxmox storage that backups go to."),
+      schedule: says("When they are taken, in the host's time zone."),
+      keep: z.record(z.string(), z.string()).describe("How many are kept, such as keep-daily: 7."),
+    })
+    .exactOptional()
+    .describe("Its backup job. Absent: none."),
+  snapshotBeforeUpdate: z.boolean().exactOptional().describe("Whether update-os takes a snapshot first. Absent: no."),
+  neverRestored: says("Why it must not run again from a snapshot or backup. Absent: it may.").exactOptional(),
 });
 
 export const node = z.strictObject({

@@ -28,6 +28,8 @@ export async function registerInProcess(fleet: FleetPlan, plan: SitePlan): Promi
 export async function recordInProcess(stack: string, register: () => void): Promise<readonly Recorded[]> {
   const recorder = new Recorder({});
   setMockOptions(recorder, "isthmus", stack, true, "organization");
+  // An engine would announce it. The SDK publishes no type for its store.
+  Object.assign(Reflect.get(globalThis, "globalStore") as object, { supportsReplaceWith: true });
   register();
   await settled(recorder);
   return recorder.recorded;

@@ -105,7 +105,14 @@ function vmOf(name: string, { machines: { virtual } }: SitePlan): Pick<Previewed
   const { vmId: id, host, bridge, vlan, address, alsoIn = [], disks } = vm;
   const image = virtual.images.find((one) => one.host === host)?.url ?? "";
   const sizes = disks.map(({ datastore, sizeGibibytes }) => ({ datastore, size: sizeGibibytes * 1024 }));
-  return { vm: { id, image, cards: [{ bridge, vlan, address }, ...alsoIn], disks: sizes } };
+  const { backup, snapshotBeforeUpdate } = virtual;
+  const neverRestored = virtual.neverRestored[name];
+  const copies = {
+    ...(backup && { backup: { storage: backup.storage, schedule: backup.schedule, keep: backup.pruneBackups } }),
+    ...(snapshotBeforeUpdate ? { snapshotBeforeUpdate } : {}),
+    ...(neverRestored === undefined ? {} : { neverRestored }),
+  };
+  return { vm: { id, image, cards: [{ bridge, vlan, address }, ...alsoIn], disks: sizes, ...copies } };
 }
 
 function previewedService(plan: ServicePlan, nodes: readonly Node[]): PreviewedService {

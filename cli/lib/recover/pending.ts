@@ -44,6 +44,10 @@ function isLookedFor({ type }: PendingOperation, known: StateResource | undefine
  */
 export function importId({ type, inputs = {} }: StateResource): string | undefined {
   if (type === virtualMachine) return joined(inputs, ["nodeName", "vmId"]);
+  if (type === "proxmoxve:backup/job:Job" || type === "proxmoxve:index/haresource:Haresource")
+    return joined(inputs, ["resourceId"]);
+  if (type === "proxmoxve:index/harule:Harule") return joined(inputs, ["rule"]);
+  if (type === "proxmoxve:firewall/rulesLegacy:RulesLegacy") return `vm/${joined(inputs, ["nodeName", "vmId"]) ?? ""}`;
   if (type === release) return joined(inputs, ["namespace", "name"]);
   if (!type.startsWith("kubernetes:")) return undefined;
   return joined(inputs, ["metadata.namespace", "metadata.name"]) ?? joined(inputs, ["metadata.name"]);

@@ -12,6 +12,7 @@ import { bootId, boots, configuration, installations, installedRelease, publish,
 import { requireScenarios } from "../../kits/site/requirements.ts";
 
 import { byCertificates } from "./maintenance-by-certificates.ts";
+import { byProxmox } from "./maintenance-by-proxmox.ts";
 import { byTwoPeople } from "./maintenance-by-two.ts";
 import { asked, MaintainedSite, names } from "./maintained-site.ts";
 
@@ -182,6 +183,10 @@ describe("a cluster whose hosts are maintained", function () {
         assert.deepEqual((await maintained().updates()).lines, []);
       });
     }
+  });
+
+  describe("by Proxmox", () => {
+    byProxmox(maintained);
   });
 
   describe("by two people at the same moment", () => {

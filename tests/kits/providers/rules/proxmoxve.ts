@@ -6,6 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { Refusal, type Call, type ExistingCall, type PackageRules, type ResourceRules } from "../contract.ts";
 import { text, thing, type ThingRules } from "../things.ts";
+import { besideVms, purge } from "./proxmoxve-cluster.ts";
 import { at, isObject, textAt, type Properties, type Value } from "../values.ts";
 
 /** Clones of one template that may run at once: the next does not get the template's lock within ten seconds. */
@@ -38,6 +39,7 @@ const vmRules: ThingRules = {
   beforeDelete: (call) => {
     if (at(call.state, "protection") === true)
       throw new Refusal(`can't remove VM ${call.id} - protection mode enabled`);
+    purge(call);
   },
   importKey: (id, call) => ["proxmoxve", endpoint(call), "vm", id.split("/")[1] ?? id],
 };
@@ -109,6 +111,7 @@ const download = thing({
 });
 
 const types: Readonly<Record<string, ResourceRules>> = {
+  ...besideVms,
   "proxmoxve:index/vmLegacy:VmLegacy": vm,
   "proxmoxve:index/fileLegacy:FileLegacy": snippetOrImage,
   "proxmoxve:download/file:File": { ...download, update: (call) => download.update?.(call) ?? {} },

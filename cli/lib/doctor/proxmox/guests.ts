@@ -1,0 +1,135 @@
+import type { VmPlan } from "@isthmus/proxmox";
+import { z } from "zod";
+import { ProxmoxRefusal } from "../../proxmox/api.ts";
+import type { Connected } from "../../proxmox/connect.ts";
+import { guestOf, pathOf, settingsOf, type Guest } from "../../proxmox/vm.ts";
+import type { DoctorFinding } from "../check.ts";
+import { flag, nodesOf } from "./host.ts";
+import { diskIn } from "./storages.ts";
+
+type Problem = Omit<DoctorFinding, "what">;
+type Existing = Connected & { readonly vm: VmPlan; readonly guest: Guest };
+
+/** A new VM has a free id; an existing one can become what is planned. */
+export async function checkGuests(proxmox: Connected, guests: readonly Guest[]): Promise<DoctorFinding[]> {
+  const findings: DoctorFinding[] = [];
+  for (const vm of proxmox.cluster.vms) {
+    const guest = guestOf(guests, vm);
+    const problems =
+      guest === undefined ? await idTaken(proxmox, vm, guests) : await ofExisting({ ...proxmox, vm, guest });
+    findings.push(...problems.map((one) => ({ what: vm.name, ...one })));
+  }
+  return findings;
+}
+
+/** `nextid` also knows the guests that the token may not see. */
+async function idTaken({ api }: Connected, { name, vmId }: VmPlan, guests: readonly Guest[]): Promise<Problem[]> {
+  try {
+    await api.get("/cluster/nextid", z.coerce.number(), { vmid: vmId });
+    return [];
+  } catch (error) {
+    if (!(error instanceof ProxmoxRefusal) || error.status !== 400) throw error;
+    const owner = guests.find(({ vmid }) => vmid === vmId)?.name ?? "a guest that the token may not see";
+    return [
+      {
+        problem: `id ${vmId} is taken by ${owner}`,
+        fix: `if that is another VM, change \`nodes.${name}.vm.id\`; if it is this node, give it its name and pool back`,
+      },
+    ];
+  }
+}
+
+async function ofExisting(existing: Existing): Promise<Problem[]> {
+  const { lock, vmid } = existing.guest;
+  const locked =
+    lock === undefined
+      ? []
+      : [{ problem: `it is locked (${lock})`, fix: `wait for that task; if none runs, as root: qm unlock ${vmid}` }];
+  const asked = await Promise.all([disks(existing), snippets(existing), snapshots(existing), restored(existing)]);
+  return [...locked, ...misplaced(existing), ...asked.flat()];
+}
+
+function misplaced({ cluster, vm, guest }: Existing): Problem[] {
+  if (guest.node === vm.proxmoxNode) return [];
+  const where = `it runs on ${guest.node}, not on ${vm.proxmoxNode}`;
+  if (nodesOf(cluster, vm).includes(guest.node))
+    return [{ problem: `${where}, as after a failover`, fix: "wait until Proxmox HA has moved it back" }];
+  const hasDevices = [...(vm.usb ?? []), ...(vm.pci ?? [])].length > 0;
+  if (!hasDevices && guest.hastate === undefined) return [];
+  return [
+    {
+      problem: `${where}, and its ${hasDevices ? "devices keep" : "HA rule keeps"} it from migrating`,
+      fix: undoOrRebuild(vm),
+    },
+  ];
+}
+
+const undoOrRebuild = ({ name }: VmPlan): string =>
+  `undo that edit, or change \`nodes.${name}.vm.rebuild\` with it, which loses the VM's disks`;
+
+/** The provider would have to stop a VM to move its disk, and may not. */
+async function disks({ api, vm, guest }: Existing): Promise<Problem[]> {
+  const settings = await settingsOf(api, guest);
+  return vm.disks.flatMap(({ interface: bus, datastore, sizeGibibytes }) => {
+    const disk = diskIn(settings, bus);
+    if (disk === undefined) return [];
+    if (disk.gibibytes > sizeGibibytes)
+      return [
+        { problem: `disk ${bus} cannot shrink from ${disk.gibibytes} to ${sizeGibibytes} GiB`, fix: undoOrRebuild(vm) },
+      ];
+    if (disk.storage === datastore) return [];
+    const move =
+      guest.node === vm.proxmoxNode
+        ? `qm disk move ${vm.vmId} ${bus} ${datastore}`
+        : `qm migrate ${vm.vmId} ${vm.proxmoxNode} --online --with-local-disks --targetstorage ${datastore}`;
+    return [
+      {
+        problem: `disk ${bus} is on ${disk.storage}, not on ${datastore}`,
+        fix: `as root: ${move}; then: pulumi up --refresh`,
+      },
+    ];
+  });
+}
+
+/** A VM keeps the cloud-init settings that it was made with, and Proxmox reads the files at each start. */
+async function snippets({ api, vm, guest }: Existing): Promise<Problem[]> {
+  const named = (await settingsOf(api, guest)).find(({ key }) => key === "cicustom")?.value;
+  const files = [`user=${vm.userDataFile.fileId}`, `meta=${vm.metaDataFile.fileId}`];
+  if (named === undefined || files.every((file) => named.split(",").includes(file))) return [];
+  const problem = `its cloud-init files move to ${vm.snippetDatastore}, and it would not start without the old ones`;
+  return [{ problem, fix: `after \`pulumi up\`, as root: qm set ${vm.vmId} --cicustom ${files.join(",")}` }];
+}
+
+async function snapshots({ api, plan, guest }: Existing): Promise<Problem[]> {
+  if (!plan.snapshotBeforeUpdate) return [];
+  const { hasFeature } = await api.get(`${pathOf(guest)}/feature`, z.object({ hasFeature: flag }), {
+    feature: "snapshot",
+  });
+  return hasFeature
+    ? []
+    : [
+        {
+          problem: "its storage cannot take snapshots",
+          fix: "move its disks, or remove `proxmox.snapshotBeforeUpdate`",
+        },
+      ];
+}
+
+/** By the task log of the host that it runs on, as far back as that goes. */
+async function restored({ api, plan, vm, guest }: Existing): Promise<Problem[]> {
+  const why = plan.neverRestored[vm.name];
+  if (why === undefined) return [];
+  const last = async (typefilter: string): Promise<number> => {
+    const query = { vmid: vm.vmId, typefilter, statusfilter: "ok,warning", limit: 1 };
+    const [task] = await api.get(`/nodes/${guest.node}/tasks`, z.array(z.object({ starttime: z.number() })), query);
+    return task?.starttime ?? 0;
+  };
+  const at = Math.max(await last("qmrestore"), await last("qmrollback"));
+  if (at <= (await last("qmcreate"))) return [];
+  return [
+    {
+      problem: `it was restored or rolled back on ${new Date(1000 * at).toISOString().slice(0, 10)}, after which ${why}`,
+      fix: `change \`nodes.${vm.name}.vm.rebuild\`, so that it is removed from the cluster and joins again`,
+    },
+  ];
+}
