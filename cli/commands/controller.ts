@@ -2,7 +2,7 @@ import { declare, type Group } from "../lib/command/declare.ts";
 import { flag, required, text } from "../lib/command/option.ts";
 import { config, confirm, site } from "../lib/command/shared.ts";
 
-const file = required(text("file", "the backup; whoever has it is the controller", { completes: "files" }));
+const file = required(text("path", "the backup; whoever has it is the controller", { completes: "files" }));
 
 const backup = declare({
   name: "backup",

@@ -22,6 +22,7 @@ const file = join(folder, "a-file");
 /** What stands for values that have a shape of their own. */
 const shaped: Readonly<Record<string, string>> = {
   address: "192.168.1.10",
+  image: "ghcr.io/example/shop:1.5.0",
   key: "pc=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFOVJtx5noboPwuxEGJsK+2DplvDXJqhiSzu7I5SxM3z",
   kind: "amd64/4/8Gi",
   network: "192.168.1.0/24",
