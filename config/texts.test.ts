@@ -54,6 +54,18 @@ const anyText: Readonly<Record<string, string>> = {
   "#own.claims.*.mountedSecrets.files.*": "a store of secrets takes any text for a key",
   "#own.claims.*.syncedSecrets.keys.*": "a store of secrets takes any text for a key",
   "#own.claims.*.volumes.nodes.*": "a label's value: components/core/labels.ts",
+  ...Object.fromEntries(
+    ["app", "beszel", "filebrowser", "home-assistant", "immich", "laravel", "nginx-proxy-manager"].flatMap((app) =>
+      ["by", "none", "to", "except.*"].map((key) => [`#${app}.backup.${key}`, "as for own"]),
+    ),
+  ),
+  "#app.args[]": "as the image defines it",
+  "#app.command[]": "as the image defines it",
+  "#app.health[]": "as the image defines it",
+  "#app.environment.*": "as the image defines it",
+  "#laravel.environment.*": "as the image defines it",
+  "#app.device.nodes.*": "a label's value: components/core/labels.ts",
+  "#home-assistant.device.nodes.*": "a label's value: components/core/labels.ts",
   "#instance.service": "the name of a service: config/load.ts",
   "#instance.placement.required.*": "a label's value: components/core/labels.ts",
   "#instance.placement.preferred.*": "a label's value: components/core/labels.ts",

@@ -1,4 +1,15 @@
-import { nvidiaDevicePlugin, own } from "@isthmus/apps";
+import {
+  app,
+  beszel,
+  filebrowser,
+  homeAssistant,
+  immich,
+  laravel,
+  nginxProxyManager,
+  nvidiaDevicePlugin,
+  own,
+  pihole,
+} from "@isthmus/apps";
 import type { Service } from "@isthmus/core";
 import { cloudnativePg, mariadb, minio, offsite, valkey } from "@isthmus/data";
 import { argoCd } from "@isthmus/delivery";
@@ -56,6 +67,14 @@ export const catalogue: readonly Service[] = [
   harbor,
   nvidiaDevicePlugin,
   argoCd,
+  homeAssistant,
+  immich,
+  pihole,
+  filebrowser,
+  nginxProxyManager,
+  beszel,
+  laravel,
+  app,
   external,
   own,
 ];

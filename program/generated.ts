@@ -66,6 +66,10 @@ export class GeneratedSecrets extends pulumi.ComponentResource {
         bcrypt: pulumi.secret(password.bcryptHash),
       };
     }
+    if (wanted.kind === "sshKey") {
+      const pair = new PrivateKey(name, { algorithm: "ED25519" }, { parent: this });
+      return { privateKey: pulumi.secret(pair.privateKeyOpenssh), publicKey: pair.publicKeyOpenssh };
+    }
     const { algorithm, ...certified } =
       wanted.kind === "certificateAuthority"
         ? { ...ofAuthority, algorithm: { algorithm: "ECDSA", ecdsaCurve: wanted.curve ?? "P384" } }

@@ -9,6 +9,7 @@ import { command as diff } from "./diff.ts";
 import { command as dns } from "./dns.ts";
 import { command as doctor } from "./doctor.ts";
 import { command as image } from "./image.ts";
+import { command as importFrom } from "./import.ts";
 import { command as init } from "./init.ts";
 import { command as pins } from "./pins.ts";
 import { command as policy } from "./policy.ts";
@@ -26,6 +27,7 @@ import { command as updateOs } from "./update-os.ts";
 /** Every verb but the one that completes them, in the order in which people meet them. */
 export const completed: readonly Verb[] = [
   init,
+  importFrom,
   preview,
   diff,
   image,

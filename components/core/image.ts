@@ -28,8 +28,11 @@ export function wholeImageName(name: string): string {
 
 /** `version-v`, `RELEASE.`: words before a version, each with an end. In `alpine3.20.1` the version is that of something else. */
 const words = "^([a-z]+[._-])*v?";
-/** Three numbers, two with the time of the build, or a day. */
-const wholeVersion = new RegExp(`${words}(\\d+\\.\\d+(\\.\\d|-\\d{8})|\\d{4}-\\d\\d-\\d\\d|\\d{8})`, "i");
+/** Three numbers, two with the time of the build or with an extension's three, or a day. */
+const wholeVersion = new RegExp(
+  `${words}(\\d+\\.\\d+(\\.\\d|-\\d{8}|-\\d+\\.\\d+\\.\\d)|\\d{4}-\\d\\d-\\d\\d|\\d{8})`,
+  "i",
+);
 const commit = new RegExp(`${words}(?=[a-f]*\\d)[0-9a-f]{7,40}$`, "i");
 
 /**

@@ -104,6 +104,8 @@ export interface ObjectPlan {
   /** Why `up` does not wait for its pods, where it cannot. Absent: it waits. */
   readonly doesNotWait?: string | undefined;
   readonly after?: readonly string[] | undefined;
+  /** The variable of its first container that gets the whole fleet's names, as the lines of a hosts file. Absent: none does. */
+  readonly namesIn?: string | undefined;
   /** The instance whose claim it serves. It is that one's resource, and so stays the same object when another instance grants the claim; `id` is unique at the site then. */
   readonly claimedBy?: string | undefined;
   /** The backup that it begins with. It counts when the object is made, and never for one that is there. Absent: it begins empty. */

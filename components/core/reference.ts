@@ -37,6 +37,8 @@ export type GeneratedPart = "password" | "fingerprint" | "bcrypt" | "certificate
 /** What the program generates once: a password, a CA of the site, a key whose certificate others encrypt with, or one by which a client is known. */
 export type Generated =
   | { readonly name: string; readonly kind: "password"; readonly length: number }
+  /** Ed25519, both halves in OpenSSH's formats. */
+  | { readonly name: string; readonly kind: "sshKey" }
   | {
       readonly name: string;
       readonly kind: "certificateAuthority";

@@ -102,3 +102,18 @@ measurements:
     value: 120Gi
     problem: 'replicas of volumes do not fit on the disks of home: 6 of 50 GiB of minio''s server, 3 of 200 GiB of monitoring''s prometheus. / of pc-2 has "120Gi", of which 82.3 GiB can be allocated to volumes, and 33 GiB are allocated already (vault 15 GiB, vault 15 GiB, monitoring 2 GiB, monitoring 1 GiB)'
     fix: 'give the nodes larger disks (`nodes.pc-2.machine.disk`, and those of other nodes), add a node, or ask for less: `services.monitoring.size` (600 GiB), `services.minio.size` or `drivesPerMember` (300 GiB), `services.vault.size` (45 GiB); or keep fewer copies: `services.longhorn.replicas`'
+
+library-of-an-app:
+  base: apps
+  edit:
+  - file: Pulumi.home.yaml
+    replace: "size: 500Gi"
+    with: "size: 2Ti"
+  expected:
+  - rule: disks-too-small
+    file: Pulumi.home.yaml
+    line: 20
+    path: nodes.pc-3.machine.data.size
+    value: immich
+    problem: "replicas of volumes do not fit on the disks of home: 1 of 2048 GiB of immich's main. /mnt/hdd of pc-3 has \"1Ti\", of which 1003.5 GiB can be allocated to volumes, and 0 MiB are allocated already (nothing)"
+    fix: "give the nodes larger disks (`nodes.pc-3.machine.data.size`, and those of other nodes), add a node, or ask for less: `services.immich.library.size` (2048 GiB)"

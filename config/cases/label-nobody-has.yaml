@@ -42,3 +42,18 @@ two-labels:
     value: cert-manager
     problem: cert-manager requires the label storage=hdd, and no node of home has it
     fix: 'add the label `storage: "hdd"` to `nodes.NAME.labels` of the nodes that may run it'
+
+device-of-an-app:
+  base: apps
+  edit:
+  - file: Pulumi.home.yaml
+    replace: "nodes: { zigbee: true }"
+    with: "nodes: { zwave: true }"
+  expected:
+  - rule: label-nobody-has
+    file: Pulumi.home.yaml
+    line: 42
+    path: services.home-assistant.device.nodes.zwave
+    value: zwave
+    problem: home-assistant requires the label zwave=true, and no node of home has it
+    fix: 'add the label `zwave: "true"` to `nodes.NAME.labels` of the nodes that may run it'

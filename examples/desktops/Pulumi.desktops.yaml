@@ -73,17 +73,18 @@ config:
         backup: { at: "02:00", keep: 56d }
         placement: { required: { app-type: db }, tolerations: [{ key: app-type, value: db, effect: NoSchedule }] }
       shop:
-        service: own
-        manifests: apps/shop.yaml
-        secrets: { shop: { APP_KEY: shopKey } }
-        claims:
-          database: { mysql: { database: shop } }
-          web:
-            ingress/public:
-              host: shop.example.com
-              aliases: [tenant1.example.com, tenant2.example.com]
-              hasLogin: true
-              backend: { service: shop, port: 80 }
+        service: laravel
+        image: ghcr.io/example/shop:1.4.2
+        user: 1000
+        key: shopKey
+        database: shop
+        replicas: 3
+        uploads: { size: 100Gi }
+        route:
+          host: shop.example.com
+          aliases: [tenant1.example.com, tenant2.example.com]
+          exposure: public
+          hasLogin: true
       loki: { store: volume, size: 50Gi }
       alloy: {}
       monitoring:

@@ -47,7 +47,7 @@ mysql:
 nfs:
   says: an NFS share for files and databases
   shows: sites.desktops.services[?name=='shop'].workloads[].stores[] | [?storageClass=='files']
-  from: [apps/shop.yaml: PersistentVolumeClaim/uploads]
+  from: [desktops: services.shop.uploads]
   needs: [traefik-acme, gitops-lite, traefik-daemonset]
 prometheus:
   says: "30 days of measurements, 50 GiB on the NFS share"
@@ -90,12 +90,12 @@ laravel:
     $own[?kind=='Service'].spec.ports[].targetPort == [`8000`] &&
     ($own[?kind=='Deployment' && spec.replicas==`3` && spec.strategy.rollingUpdate.maxUnavailable==`0`]
     .spec.template.spec.containers[].resources | [?requests.memory && limits.memory])
-  from: [apps/shop.yaml: Deployment/shop.spec.replicas]
+  from: [desktops: services.shop.replicas]
   needs: [gitops-lite]
 laravel-ingress:
   says: three names on one certificate
   shows: sites.desktops.objects[?manifest.kind=='Certificate' && length(manifest.spec.dnsNames)==`3`]
-  from: [desktops: services.shop.claims.web.ingress/public.aliases]
+  from: [desktops: services.shop.route.aliases]
 delivery:
   says: "an image is built with Podman, pushed to ghcr.io and rolled out"
   waits-for: a workflow that builds an image, writes its tag into the stack files and deploys
@@ -108,8 +108,8 @@ non-root:
   says: pods run without root
   shows: >-
     let $pods = sites.desktops.objects[?contains(['Deployment', 'StatefulSet', 'DaemonSet'], manifest.kind)].manifest.spec.template.spec in
-    length($pods) == `2` && !($pods[?!(securityContext.runAsNonRoot)])
-  from: [apps/shop.yaml: Deployment/shop.spec.template.spec.securityContext]
+    length($pods) == `4` && !($pods[?!(securityContext.runAsNonRoot)])
+  from: [{ desktops: services.shop.user, instead: root }]
   needs: [gitops-lite]
 traefik-daemonset:
   says: Traefik on every node

@@ -43,75 +43,45 @@ config:
       sealed-secrets: { keys: [of-2026] }
       traefik: { exposure: private, pool: apps, address: 10.0.0.100 }
       local-hdd: { service: local-disk, node: pi-3 }
-      b2:
-        service: external
-        provides: objectStore
+      offsite:
         endpoint: https://s3.eu-central-003.backblazeb2.com
         region: eu-central-003
-        buckets: { pis-backup: { accessKey: b2Key, secretKey: b2Secret } }
+        bucket: pis-backup
+        accessKey: b2Key
+        secretKey: b2Secret
       pihole:
-        service: own
-        manifests: apps/pihole.yaml
-        podSecurity: baseline
-        secrets: { pihole-env: { FTLCONF_webserver_api_password: piholePassword } }
-        claims:
-          pihole: { loadBalancer: { pool: dns, address: 10.0.0.53, hostName: dns.pis.home.arpa } }
-          web:
-            { ingress/private: { host: pihole.pis.home.arpa, hasLogin: true, backend: { service: pihole-web, port: 80 } } }
+        password: piholePassword
+        upstreams: [9.9.9.9, 1.1.1.1]
+        address: { pool: dns, address: 10.0.0.53, hostName: dns.pis.home.arpa }
+        route: { host: pihole.pis.home.arpa }
       home-assistant:
-        service: own
-        manifests: apps/home-assistant.yaml
-        podSecurity: privileged
-        privileges:
-          hostAccess:
-            - pods: home-assistant
-              has: [privileged, hostPath /dev/ttyUSB0]
-              why: it opens the Zigbee stick of its node, and no other container may open devices
-        backup: { none: its configuration is in Git }
-        claims:
-          home-assistant: { loadBalancer: { pool: apps, address: 10.0.0.102, hostName: home.pis.home.arpa } }
-      # Immich's settings know no TLS, and its queues must not be forgotten.
+        device: { path: /dev/ttyUSB0, nodes: { zigbee: true } }
+        address: { pool: apps, address: 10.0.0.102, hostName: home.pis.home.arpa }
+        backup: { restic: { password: resticPassword } }
+      cloudnative-pg:
+        placement: { preferred: { storage: true } }
+        clusters:
+          main: { instances: 1, size: 20Gi, image: "ghcr.io/tensorchord/cloudnative-vectorchord:18.6-1.1.1" }
+      # Immich has no variable for TLS to its cache, and its queues must not be evicted.
       valkey: { memory: 256Mi, tls: false, whenFull: refuse }
       immich:
-        service: own
-        manifests: apps/immich.yaml
-        backup: &restic { by: restic, to: Backblaze B2, every: 31d }
-        podSecurity: baseline
-        secrets: { immich-database: { password: immichDatabase } }
-        claims:
-          library: { localVolumes: { folder: Library } }
-          backups: { localVolumes: { folder: backups } }
-          cache: { cache: {} }
-          immich-server: { loadBalancer: { pool: apps, address: 10.0.0.101, hostName: photos.pis.home.arpa } }
+        # The other nodes have no room for machine learning.
+        placement: { required: { storage-type: hdd } }
+        library: { size: 2Ti, folder: Library }
+        address: { pool: apps, address: 10.0.0.101, hostName: photos.pis.home.arpa }
+        # Daily: a dump of the database, and then the photos that belong to it.
+        backup: { restic: { password: resticPassword, schedule: "0 2 * * *" } }
       filebrowser:
-        service: own
-        manifests: apps/filebrowser.yaml
-        backup: *restic
-        claims:
-          files: { localVolumes: { folder: Files } }
-          filebrowser: { loadBalancer: { pool: apps, address: 10.0.0.103, hostName: files.pis.home.arpa } }
+        password: filebrowserPassword
+        files: { size: 1Ti, folder: Files }
+        address: { pool: apps, address: 10.0.0.103, hostName: files.pis.home.arpa }
+        backup: { restic: { password: resticPassword, schedule: "0 3 1 * *" } }
       beszel:
-        service: own
-        manifests: apps/beszel.yaml
-        podSecurity: privileged
-        privileges:
-          hostAccess:
-            - { pods: beszel-agent, has: [hostNetwork], why: it measures the network of its host }
+        admin: { email: me@example.com, password: beszelPassword }
+        placement: { preferred: { kubernetes.io/hostname: pi-1 } }
+        address: { pool: apps, address: 10.0.0.104, hostName: beszel.pis.home.arpa }
         backup: { none: measurements are forgotten anyway }
-        claims:
-          beszel: { loadBalancer: { pool: apps, address: 10.0.0.104, hostName: beszel.pis.home.arpa } }
-      restic:
-        service: own
-        manifests: apps/restic.yaml
-        podSecurity: baseline
-        secrets: { restic: { RESTIC_PASSWORD: resticPassword } }
-        claims:
-          bucket: { objectStore: { bucket: pis-backup } }
-          library: { localVolumes: { folder: Library } }
-          files: { localVolumes: { folder: Files } }
-          backups: { localVolumes: { folder: backups } }
       tailscale:
         service: own
         manifests: apps/tailscale.yaml
         backup: { none: it logs in once more with a new key }
-        secrets: { tailscale: { TS_AUTHKEY: tailscaleKey } }

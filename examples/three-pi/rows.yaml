@@ -14,9 +14,9 @@ labels:
 home-assistant:
   says: on the node with the Zigbee stick, and nowhere else
   shows: >-
-    (sites.pis.services[?name=='home-assistant'].workloads[] | [?nodes==['pi-2']]) &&
-    (sites.pis.objects[?service=='home-assistant'].manifest.spec.template.spec.volumes[] | [?hostPath.path=='/dev/ttyUSB0'])
-  from: [apps/home-assistant.yaml: StatefulSet/home-assistant.spec.template.spec]
+    (sites.pis.services[?name=='home-assistant'].workloads[] | [?name=='main' && nodes==['pi-2']]) &&
+    (sites.pis.objects[?service=='home-assistant'].manifest.spec.template.spec.containers[].args[] | [?contains(@, '/dev/ttyUSB0')])
+  from: [pis: services.home-assistant.device]
   needs: [labels]
 nginx-proxy-manager:
   says: "2 replicas at 10.0.0.100, ports 80, 443 and 81"
@@ -27,25 +27,26 @@ nginx-proxy-manager:
   needs: [metallb, cert-manager]
   differs: >-
     Traefik serves the names. Two members of Nginx Proxy Manager would each have their own routes, as they stand in a file of the pod;
-    Traefik's stand in the stack files.
+    Traefik's stand in the stack files. The service `nginx-proxy-manager` runs a single one.
 pihole:
   says: "2 replicas at 10.0.0.53, TCP and UDP"
   shows: >-
     let $own = sites.pis.objects[?service=='pihole'].manifest in
     sites.pis.addresses[?address=='10.0.0.53' && service=='pihole'] &&
-    ($own[?kind=='Service'].spec.ports[] | [?port==`53`].protocol) == ['TCP', 'UDP'] &&
-    $own[?kind=='Deployment' && spec.replicas==`2`].spec.template.spec.containers[].envFrom[].configMapRef
+    ($own[?spec.type=='LoadBalancer'].spec.ports[] | [?port==`53`].protocol) == ['TCP', 'UDP'] &&
+    $own[?kind=='Deployment' && spec.replicas==`2`]
   from: [pis: services.pihole]
   needs: [metallb, nginx-proxy-manager]
 immich:
   says: "server, machine learning, PostgreSQL and Redis at 10.0.0.101"
   shows: >-
     let $immich = sites.pis.services[?name=='immich'].workloads[] in
-    sites.pis.addresses[?address=='10.0.0.101' && service=='immich'] && length($immich) == `3` &&
+    sites.pis.addresses[?address=='10.0.0.101' && service=='immich'] && length($immich) == `2` &&
+    sites.pis.objects[?manifest.kind=='Database' && manifest.spec.name=='immich'] &&
     sites.pis.services[?name=='valkey'].workloads[] &&
-    ($immich[?name=='deployment-immich-server' && nodes==['pi-3']].stores[] | [?storageClass=='local-hdd'])
+    ($immich[?name=='main' && nodes==['pi-3']].stores[] | [?storageClass=='local-hdd'])
   from: [pis: services.immich]
-  needs: [metallb, labels, local-hdd]
+  needs: [metallb, labels, local-hdd, local-path]
 filebrowser:
   says: files of the hard disk at 10.0.0.103
   shows: >-
@@ -62,18 +63,16 @@ beszel:
   needs: [metallb]
 local-path:
   says: databases on local-path
-  shows: >-
-    sites.pis.services[?name=='immich'].workloads[] | [?name=='statefulset-immich-postgres'].stores[]
-    | [?storageClass=='local-path']
-  from: [apps/immich.yaml: StatefulSet/immich-postgres.spec.volumeClaimTemplates]
-  needs: [immich]
+  shows: sites.pis.services[?name=='cloudnative-pg'].workloads[].stores[] | [?storageClass=='local-path']
+  from: [pis: services.cloudnative-pg]
+  needs: [cert-manager]
 local-hdd:
   says: "folders of the disk at /mnt/hd1"
   shows: >-
     let $volumes = sites.pis.objects[?manifest.kind=='PersistentVolume'].manifest.spec in
-    $volumes[?local.path=='/mnt/hd1/Library'].nodeAffinity.required.nodeSelectorTerms[].matchExpressions[].values[]
+    $volumes[?starts_with(local.path, '/mnt/hd1/')].nodeAffinity.required.nodeSelectorTerms[].matchExpressions[].values[]
     | [?@=='pi-3']
-  from: [pis: services.local-hdd]
+  from: [pis: services.local-hdd, pis: services.filebrowser.files]
 metallb:
   says: an address for each of six services
   shows: >-
@@ -82,11 +81,11 @@ metallb:
   from:
     - pis: services.metallb
     - pis: services.traefik.address
-    - pis: services.pihole.claims.pihole
-    - pis: services.home-assistant.claims.home-assistant
-    - pis: services.immich.claims.immich-server
-    - pis: services.filebrowser.claims.filebrowser
-    - pis: services.beszel.claims.beszel
+    - pis: services.pihole
+    - pis: services.home-assistant.address
+    - pis: services.immich.address
+    - pis: services.filebrowser.address
+    - pis: services.beszel.address
 cert-manager:
   says: certificates
   shows: sites.pis.releases[?chart=='cert-manager'] && sites.pis.objects[?manifest.kind=='ClusterIssuer']
@@ -94,28 +93,24 @@ cert-manager:
 sealed-secrets:
   says: secrets encrypted in Git
   shows: >-
-    let $own = sites.pis.objects[?service=='beszel'].manifest in
-    sites.pis.releases[?chart=='sealed-secrets'] && $own[?kind=='SealedSecret' && metadata.name=='beszel-agent'] &&
-    ($own[].spec.template.spec.containers[].envFrom[].secretRef | [?name=='beszel-agent'])
-  from: [apps/beszel.yaml: SealedSecret/beszel-agent]
-  needs: [beszel]
+    let $own = sites.pis.objects[?service=='tailscale'].manifest in
+    sites.pis.releases[?chart=='sealed-secrets'] && $own[?kind=='SealedSecret' && metadata.name=='tailscale'] &&
+    ($own[].spec.template.spec.containers[].envFrom[].secretRef | [?name=='tailscale'])
+  from: [apps/tailscale.yaml: SealedSecret/tailscale]
+  needs: [tailscale]
 restic:
   says: "monthly to Backblaze B2; keeps the last 3, 7 daily, 4 weekly and 6 monthly"
   shows: >-
-    sites.pis.objects[?service=='restic' && manifest.kind=='CronJob' && manifest.spec.schedule=='0 3 1 * *']
-    .manifest.spec.jobTemplate.spec.template.spec.containers[].args[]
-    | [?contains(@, '--keep-last 3 --keep-daily 7 --keep-weekly 4 --keep-monthly 6')]
-  from: [pis: services.restic]
-  needs: [local-hdd]
+    sites.pis.objects[?service=='filebrowser' && manifest.kind=='CronJob' && manifest.spec.schedule=='0 3 1 * *']
+    .manifest.spec.jobTemplate.spec.template.spec.containers[].env[]
+    | [?value=='--keep-last 3 --keep-daily 7 --keep-weekly 4 --keep-monthly 6']
+  from: [pis: services.filebrowser.backup]
 pg-dump:
   says: a daily pg_dump
   shows: >-
-    let $own = sites.pis.objects[?service=='immich'].manifest in
-    $own[?kind=='PersistentVolumeClaim' && metadata.name=='backups'].spec.volumeName &&
-    ($own[?kind=='CronJob' && spec.schedule=='0 2 * * *'].spec.jobTemplate.spec.template.spec.volumes[]
-    | [?persistentVolumeClaim.claimName=='backups'])
-  from: [apps/immich.yaml: CronJob/immich-dump]
-  needs: [immich]
+    sites.pis.objects[?service=='immich' && manifest.kind=='CronJob' && manifest.spec.schedule=='0 2 * * *']
+    .manifest.spec.jobTemplate.spec.template.spec.initContainers[] | [?name=='dump-database']
+  from: [pis: services.immich.backup]
 ufw:
   says: a firewall on each node
   shows: length(sites.pis.nodes[].files[] | [?path=='/etc/isthmus/firewall.nft']) == `3`
@@ -129,7 +124,7 @@ tailscale:
 budgets:
   says: memory of each node
   shows: length(sites.pis.budgets.nodes) == `3` && !(sites.pis.budgets.nodes[?left.memory < `0`])
-  from: [apps/immich.yaml: Deployment/immich-machine-learning.spec.template.spec.nodeSelector]
+  from: [pis: services.immich.placement]
 migration:
   says: services move from Docker one by one, Beszel first and Home Assistant last
   waits-for: a command that brings data of a running container in
@@ -139,16 +134,15 @@ pod-security:
     let $pods = sites.pis.objects[?contains(['Deployment', 'StatefulSet', 'DaemonSet'], manifest.kind)].manifest.spec.template.spec in
     !($pods[].containers[] | [?!(resources.limits.memory)]) &&
     length($pods[?securityContext.runAsNonRoot && containers[0].securityContext.readOnlyRootFilesystem]) == `4`
-  from: [apps/filebrowser.yaml: Deployment/filebrowser.spec.template.spec.securityContext]
-  needs: [filebrowser, beszel]
+  from: [pis: services.filebrowser, pis: services.beszel]
 node-scenarios:
   says: what is down without each node
   shows: >-
     let $lost = sites.pis.availability[?failure.kind=='node'] in let $person = $lost[?returns.by=='person'] in
     $person[?service=='pis/home-assistant'].failure.node == ['pi-2'] &&
-    $person[?service=='pis/immich' || service=='pis/filebrowser'].failure.node == ['pi-3', 'pi-3'] &&
+    $person[?service=='pis/filebrowser'].failure.node == ['pi-3'] && $person[?service=='pis/immich' && failure.node=='pi-3'] &&
     length($lost[?service=='pis/pihole' && during=='degraded']) == `3`
-  from: [apps/home-assistant.yaml: StatefulSet/home-assistant.spec.template.spec.nodeSelector]
+  from: [pis: services.home-assistant.device]
   needs: [nodes, pihole, immich, filebrowser]
 secrets-restore:
   says: the key of Sealed Secrets is restored from a backup
@@ -158,7 +152,10 @@ secrets-restore:
   from: [pis: services.sealed-secrets.keys]
 local-names:
   says: "*.home resolved by Pi-hole"
-  waits-for: a claim by which an application is given the fleet's DNS records
+  shows: >-
+    sites.pis.objects[?service=='pihole'].manifest.spec.template.spec.containers[].env[]
+    | [?name=='FTLCONF_dns_hosts' && contains(value, '10.0.0.11 pi-1.pis.home.arpa')]
+  from: [pis: services.pihole]
 mkcert:
   says: certificates of mkcert that exist, or Let's Encrypt
   shows: sites.pis.objects[?manifest.kind=='ClusterIssuer' && manifest.metadata.name=='internal' && manifest.spec.ca]

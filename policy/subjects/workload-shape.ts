@@ -43,6 +43,7 @@ const store = z.object({
   volumes: z.number().optional(),
   storageClass: z.string().optional(),
   moves: z.enum(["nowhere", "site"]),
+  isShared: z.literal(true).optional(),
   freedFromDeadNode: z.boolean(),
   backup: backupShape,
 });

@@ -21,6 +21,8 @@ coredns=1.8.4
 restic=0.18.1
 # renovate: datasource=conda depName=conda-forge/traefik
 traefik=3.7.1
+# renovate: datasource=conda depName=conda-forge/docker-compose
+compose=5.5.1
 # renovate: datasource=go depName=tailscale.com
 tailscale=v1.102.5
 
@@ -31,6 +33,7 @@ openbao_folder=$cache/openbao-$openbao
 sops_folder=$cache/sops-$sops
 age_folder=$cache/age-$age
 valkey_folder=$cache/valkey-$valkey
+compose_folder=$cache/compose-$compose
 coredns_folder=$cache/coredns-$coredns
 restic_folder=$cache/restic-$restic
 traefik_folder=$cache/traefik-$traefik
@@ -40,7 +43,7 @@ case ${1:-} in
   where)
     printf '%s %s\n' minio "$minio_folder" mc "$mc_folder" vault "$openbao_folder" \
       sops "$sops_folder" age-keygen "$age_folder" valkey-server "$valkey_folder" tailscaled "$tailscale_folder" \
-      coredns "$coredns_folder" restic "$restic_folder" traefik "$traefik_folder"
+      coredns "$coredns_folder" restic "$restic_folder" traefik "$traefik_folder" docker-compose "$compose_folder"
     exit
     ;;
   "") ;;
@@ -96,6 +99,7 @@ conda() { # conda PACKAGE=VERSION FOLDER FILE...: without the programs that come
 conda "valkey-server=$valkey" "$valkey_folder" bin/valkey-server bin/valkey-cli lib/libssl.so.3 lib/libcrypto.so.3
 conda "coredns=$coredns" "$coredns_folder" bin/coredns
 conda "traefik=$traefik" "$traefik_folder" bin/traefik
+conda "docker-compose=$compose" "$compose_folder" bin/docker-compose
 conda "minio-server=$minio" "$minio_folder" bin/minio
 conda "minio-client=$mc" "$mc_folder" bin/mc
 conda "restic=$restic" "$restic_folder" bin/restic

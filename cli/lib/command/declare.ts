@@ -10,6 +10,7 @@ export const needs = {
   Git: "Git, and the stack files in a repository",
   network: "the registries and repositories that it asks",
   Helm: "Helm 3, where charts are rendered",
+  Compose: "Docker Compose, unless the file is its JSON output",
   root: "Linux, and root",
 } as const;
 type Need = keyof typeof needs;

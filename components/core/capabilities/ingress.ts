@@ -37,6 +37,12 @@ const claim = z.strictObject({
       service: shapes.name.describe("The Service that it leads to, in the namespace of the service that claims it."),
       port: port.describe("The Service's port, by number or name."),
       scheme: z.enum(["http", "https"]).default("http").describe("How the Service is spoken to. Default: http."),
+      sticky: z
+        .boolean()
+        .optional()
+        .describe(
+          "Whether a cookie keeps each browser with one pod, for sessions that pods do not share. Default: false.",
+        ),
       verify: z
         .strictObject({
           serverName: shapes.hostName.describe("The name that its certificate has to have."),
@@ -47,6 +53,8 @@ const claim = z.strictObject({
     })
     .describe("What it leads to."),
 });
+
+export const routeNames = claim.pick({ host: true, aliases: true });
 
 /** A name under which people or machines reach a service through an ingress. */
 type RouteClaim = z.output<typeof claim>;

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { shapes } from "../shapes.ts";
 import { defineCapability } from "./define.ts";
 
-const claim = z.strictObject({
+export const addressClaim = z.strictObject({
   pool: shapes.name.optional().describe("The pool that the address is taken from. Default: none, without address."),
   address: shapes.address.optional().describe("The address. Default: those that the load balancer has for all."),
   hostName: shapes.hostName.optional().describe("Its name in the site's zone. Default: none."),
@@ -30,7 +30,7 @@ export const loadBalancer = defineCapability({
   name: "loadBalancer",
   onlyOne: true,
   summary: "addresses for Services of type LoadBalancer",
-  claim,
+  claim: addressClaim,
   example: {
     offer: {},
     claim: { pool: "private", address: "10.0.20.210" },

@@ -16,14 +16,16 @@ interface LocalVolumeGrant extends LocalVolumesOffer {
   readonly volume: string;
 }
 
+export const diskFolder = z
+  .string()
+  .regex(
+    /^(?!.*(^|\/)\.{1,2}(\/|$))[-._A-Za-z0-9]+(\/[-._A-Za-z0-9]+)*$/,
+    "a path from the top of the disk, such as Library or backups/photos",
+  );
+
 const claim = z
   .strictObject({
-    folder: z
-      .string()
-      .regex(
-        /^(?!.*(^|\/)\.{1,2}(\/|$))[-._A-Za-z0-9]+(\/[-._A-Za-z0-9]+)*$/,
-        "a path from the top of the disk, such as Library or backups/photos",
-      )
+    folder: diskFolder
       .optional()
       .describe(
         "The folder, from the top of the disk, such as Library. Pods wait until it is there. Default: named like the claim, INSTANCE-NAME.",

@@ -1,5 +1,13 @@
 export { backupDashboards } from "./backup/alerts.ts";
 export { backupNames } from "./backup/request.ts";
+export { app } from "./app/definition.ts";
+export { beszel } from "./beszel/definition.ts";
+export { filebrowser } from "./filebrowser/definition.ts";
+export { homeAssistant } from "./home-assistant/definition.ts";
+export { immich } from "./immich/definition.ts";
+export { laravel } from "./laravel/definition.ts";
+export { nginxProxyManager } from "./nginx-proxy-manager/definition.ts";
 export { nvidiaDevicePlugin } from "./nvidia-device-plugin/definition.ts";
 export { own } from "./own/definition.ts";
+export { pihole } from "./pihole/definition.ts";
 export { rules } from "./rules.ts";

@@ -11,7 +11,7 @@ export const charts = {
   },
 } as const satisfies Readonly<Record<string, ChartPin>>;
 
-/** Images of backup jobs. Those of databases are the same as their servers', since pg_dump refuses a server newer than itself. */
+/** Images of backup jobs and apps. Those of databases are the same as their servers', since pg_dump refuses a server newer than itself. */
 export const images = {
   // Alpine with jq: https://github.com/restic/restic/blob/v0.18.1/docker/Dockerfile.release
   // renovate: datasource=docker depName=docker.io/restic/restic
@@ -20,4 +20,21 @@ export const images = {
   postgresql: "ghcr.io/cloudnative-pg/postgresql:18.4-202608130737-standard-trixie",
   // renovate: datasource=docker depName=docker.io/library/mariadb
   mariadb: "docker.io/library/mariadb:11.8.10",
+  // Receives the files that `import compose` copies.
+  // renovate: datasource=docker depName=docker.io/library/busybox
+  busybox: "docker.io/library/busybox:1.38.0",
+  // renovate: datasource=docker depName=docker.io/henrygd/beszel
+  beszel: "docker.io/henrygd/beszel:0.18.8",
+  // renovate: datasource=docker depName=ghcr.io/squat/generic-device-plugin
+  devicePlugin: "ghcr.io/squat/generic-device-plugin:0.2.0",
+  // renovate: datasource=docker depName=ghcr.io/gtsteffaniak/filebrowser
+  filebrowser: "ghcr.io/gtsteffaniak/filebrowser:1.5.8-stable",
+  // renovate: datasource=docker depName=ghcr.io/home-assistant/home-assistant
+  homeAssistant: "ghcr.io/home-assistant/home-assistant:2026.7.4",
+  // renovate: datasource=docker depName=ghcr.io/immich-app/immich-server
+  immich: "ghcr.io/immich-app/immich-server:v2.6.3",
+  // renovate: datasource=docker depName=docker.io/jc21/nginx-proxy-manager
+  nginxProxyManager: "docker.io/jc21/nginx-proxy-manager:2.15.1",
+  // renovate: datasource=docker depName=docker.io/pihole/pihole
+  pihole: "docker.io/pihole/pihole:2026.07.2",
 } as const;

@@ -26,6 +26,9 @@ export const images = {
   // https://github.com/cloudnative-pg/artifacts/blob/12d8b52f384890a03b9041f8b7679f80aa76cc3f/image-catalogs/catalog-standard-trixie.yaml
   // renovate: datasource=docker depName=ghcr.io/cloudnative-pg/postgresql
   postgresql: "ghcr.io/cloudnative-pg/postgresql:18.4-202608130737-standard-trixie",
+  // What preview proposes for a cluster that needs VectorChord. Immich accepts VectorChord from 0.3 to below 2.
+  // renovate: datasource=docker depName=ghcr.io/tensorchord/cloudnative-vectorchord
+  vectorChord: "ghcr.io/tensorchord/cloudnative-vectorchord:18.6-1.1.1",
   // That of MinIO's chart: nodes have it already.
   // renovate: datasource=docker depName=quay.io/minio/mc
   minioClient: "quay.io/minio/mc:RELEASE.2024-11-21T17-21-54Z",

@@ -9,6 +9,7 @@ import type { Api } from "./api.ts";
 import { chartPodsOf, type ChartPods } from "./chart-pods.ts";
 import { startCluster, type Cluster } from "./cluster.ts";
 import { define, definitionsOf } from "./crds.ts";
+import { plugDevices } from "./devices.ts";
 import { k3sPods } from "./k3s-pods.ts";
 import { madeByLonghorn } from "./longhorn.ts";
 import { nodesOf, register, type FakeNode } from "./nodes.ts";
@@ -88,6 +89,7 @@ export async function settle(cluster: Cluster, asked: SiteAsked): Promise<() => 
   const budgets = facts.flatMap((one) => one.budgets.map(budgetOf));
   await define(api, definitionsOf(own));
   await register(api, asked.nodes ?? nodesOf(plan));
+  await plugDevices(api, own);
   if (plan.facts.kubernetes.localStorage) await api.apply(localPath);
   for (const object of own) await api.apply(object);
   for (const { kind, metadata } of own) if (kind === "Namespace") await cluster.accountIn(metadata.name);

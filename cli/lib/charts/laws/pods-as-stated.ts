@@ -11,7 +11,7 @@ import {
   type Workload,
 } from "@isthmus/core";
 import type { PlacedRelease, ServicePlan } from "../../../../plan/service-plans.ts";
-import { listAt, textAt, type Json } from "../kubernetes.ts";
+import { listAt, mapAt, textAt, type Json } from "../kubernetes.ts";
 import type { ContainerFacts } from "../container-facts.ts";
 import type { PodFacts } from "../pods.ts";
 import type { RenderedSite } from "../site.ts";
@@ -51,7 +51,7 @@ function workloads(owner: Owner, all: readonly PodFacts[], site: RenderedSite): 
     all
       .filter((pods) => isOf(pods, workload))
       .flatMap((pods) =>
-        differences(workload, withDefaults(pods, site), site.plan.facts.name)
+        differences(workload, withDefaults(scaled(pods, site), site), site.plan.facts.name)
           .filter(({ aspect }) => !excused(owner, workload, aspect))
           .map(({ aspect, problem }) => ({
             release: owner.release,
@@ -60,6 +60,17 @@ function workloads(owner: Owner, all: readonly PodFacts[], site: RenderedSite): 
           })),
       ),
   );
+}
+
+/** An autoscaler keeps at least its minimum. */
+function scaled(pods: PodFacts, { objects }: RenderedSite): PodFacts {
+  const scaler = objects.find(
+    (one) =>
+      one.kind === "HorizontalPodAutoscaler" &&
+      one.metadata.namespace === pods.namespace &&
+      textAt(one, "spec", "scaleTargetRef", "name") === pods.name,
+  );
+  return scaler === undefined ? pods : { ...pods, replicas: Number(mapAt(scaler, "spec")["minReplicas"] ?? 1) };
 }
 
 /** What a chart decides by itself has to come to what is stated all the same, where it is an amount. */
@@ -170,7 +181,7 @@ function hooks(
 ): Breach[] {
   return (service.footprint.hooks ?? []).flatMap((hook) =>
     all
-      .filter((pods) => (pods.hook !== undefined || hook.controller === "CronJob") && pods.name === hook.name)
+      .filter((pods) => (pods.hook !== undefined || hook.controller !== "Pod") && pods.name === hook.name)
       .flatMap((pods) => {
         const is = requested(withDefaults(pods, site).containers);
         const wanted = wantedRequests(hook.requests);

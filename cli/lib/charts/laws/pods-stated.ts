@@ -80,7 +80,7 @@ function unstated(
     const owners = workloads.filter((workload) => isOf(pods, workload));
     const hook = hooks.find(
       ({ name, controller }) =>
-        (pods.hook !== undefined || controller === "CronJob") && name === pods.name && controller === pods.controller,
+        (pods.hook !== undefined || controller !== "Pod") && name === pods.name && controller === pods.controller,
     );
     const found = owners.length + (hook === undefined ? 0 : 1);
     if (found === 1) return [];

@@ -6,7 +6,8 @@ import { manifestsOf } from "./manifests.ts";
 import { changedAt, templates } from "./pod-templates.ts";
 import { writtenClaims, type OwnArgs, type OwnContext } from "./schema.ts";
 
-export const resticOf = ({ backup }: OwnArgs) => (backup !== undefined && "restic" in backup ? backup : undefined);
+export const resticOf = ({ backup }: Pick<OwnArgs, "backup">) =>
+  backup !== undefined && "restic" in backup ? backup : undefined;
 
 /** What the stack file says about the backup of a volume; undefined leaves it to the volume's class. */
 export function backupOfVolume(context: OwnContext, name: string): Backup | undefined {
@@ -36,10 +37,10 @@ function volumesOf(manifest: Manifest) {
   return [...ofTemplates, ...named];
 }
 
-const included = <Part extends { readonly name: string }>({ args }: OwnContext, parts: readonly Part[]) =>
+export const included = <Part extends { readonly name: string }>({ args }: OwnContext, parts: readonly Part[]) =>
   parts.filter(({ name }) => resticOf(args)?.except[name] === undefined);
 
-const databasesOf = ({ instance, args, needs }: OwnContext): BackupRequest["databases"] =>
+export const databasesOf = ({ instance, args, needs }: OwnContext): BackupRequest["databases"] =>
   writtenClaims(args).flatMap(({ name, capability: kind }) =>
     kind === "postgres" || kind === "mysql" ? [{ name, kind, grant: needs.granted(kind, `${instance}-${name}`) }] : [],
   );
@@ -109,14 +110,7 @@ export function ownBackupFindings(context: OwnContext): readonly Finding[] {
   const needsRoot = owner.user === 0 && args.podSecurity === "restricted";
   return [
     ...backup.findings,
-    ...Object.keys(resticOf(args)?.except ?? {})
-      .filter((name) => !known.includes(name))
-      .map((name) =>
-        found(
-          `${instance} has no volume or database ${quote(name)}; it has: ${known.join(", ")}`,
-          `remove ${keyText(below(at, "except", name))}`,
-        ),
-      ),
+    ...unknownExceptions(context, known),
     ...unique(unreached.map(({ name }) => name)).map((name) =>
       found(
         `no single running pod mounts all volumes of ${instance}, so a backup cannot reach ${quote(name)}`,
@@ -133,3 +127,13 @@ export function ownBackupFindings(context: OwnContext): readonly Finding[] {
       : []),
   ];
 }
+
+export const unknownExceptions = ({ instance, args, from }: OwnContext, known: readonly string[]): Finding[] =>
+  Object.keys(resticOf(args)?.except ?? {})
+    .filter((name) => !known.includes(name))
+    .map((name) => ({
+      rule: cannotBackUpRule.id,
+      at: below(from, "backup"),
+      problem: `${instance} has no volume or database ${quote(name)}; it has: ${known.join(", ")}`,
+      fix: `remove ${keyText(below(from, "backup", "except", name))}`,
+    }));

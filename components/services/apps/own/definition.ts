@@ -87,7 +87,7 @@ export const own = defineService<OwnArgs>({
   ],
 });
 
-const claimsWritten = ({ instance, args, from }: Pick<OwnContext, "instance" | "args" | "from">): Claim[] =>
+export const claimsWritten = ({ instance, args, from }: Pick<OwnContext, "instance" | "args" | "from">): Claim[] =>
   writtenClaims(args).map(
     ({ name, capability, ask }) =>
       ({ capability, id: `${instance}-${name}`, ask, from: below(from, "claims", name, capability) }) as Claim,
@@ -145,7 +145,7 @@ function release({ instance, namespace }: OwnContext, chart: NonNullable<OwnArgs
 }
 
 /** A Secret for each claim that something is granted for, with the entries by which programs know it. */
-function grantSecrets(context: OwnContext): ObjectPlan[] {
+export function grantSecrets(context: OwnContext): ObjectPlan[] {
   const { instance, args, needs } = context;
   return writtenClaims(args).flatMap(({ name, capability }) => {
     const id = `${instance}-${name}`;

@@ -1,7 +1,7 @@
 import { permissions, shapes, type HostAccess } from "@isthmus/core";
 import { z } from "zod";
 
-const why = z
+export const reasonShape = z
   .string()
   .regex(/\S+\s+\S+\s+\S+/, "a reason of a few words")
   .describe("Why they need it, in a few words.");
@@ -27,7 +27,7 @@ export const privilegesShape = z
             .array(access)
             .min(1)
             .describe("What its pods have of their nodes, such as `hostPath /var/log read-only`."),
-          why,
+          why: reasonShape,
         }),
       )
       .default([])
@@ -46,7 +46,7 @@ export const privilegesShape = z
             ),
           in: shapes.name.describe("`cluster` for everywhere, or a namespace."),
           may: z.array(z.enum(permissions)).min(1).describe("What it may do, as policies name it."),
-          why,
+          why: reasonShape,
         }),
       )
       .default([])

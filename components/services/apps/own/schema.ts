@@ -20,20 +20,21 @@ const said = ({ summary, claim: asked }: Described): string =>
   [`Claims ${summary}.`, asked?.description ?? ""].join(" ").trim();
 
 /** A claim is written under its own name, as the capability with what is asked of it: `database: { postgres: { database: paperless } }`. */
-const claim = z
-  .strictObject(
-    Object.fromEntries(
-      capabilities.flatMap((capability) =>
-        capability.claim === undefined
-          ? []
-          : [[capability.name, capability.claim.optional().describe(said(capability))]],
+export const claimShape = (only?: readonly string[]) =>
+  z
+    .strictObject(
+      Object.fromEntries(
+        capabilities.flatMap((capability) =>
+          capability.claim === undefined || only?.includes(capability.name) === false
+            ? []
+            : [[capability.name, capability.claim.optional().describe(said(capability))]],
+        ),
       ),
-    ),
-  )
-  .refine(
-    (asked) => Object.keys(asked).length === 1,
-    "one capability under each name, such as { postgres: { database: paperless } }",
-  );
+    )
+    .refine(
+      (asked) => Object.keys(asked).length === 1,
+      "one capability under each name, such as { postgres: { database: paperless } }",
+    );
 
 const backup = z.union([
   z.strictObject({
@@ -79,7 +80,7 @@ export const ownSchema = z.strictObject({
     .optional()
     .describe("A Helm chart; its values stand under values. Excludes manifests and kustomize."),
   claims: z
-    .record(shapes.name, claim)
+    .record(shapes.name, claimShape())
     .default({})
     .describe(
       "What others make for it, by a name of your own: { database: { postgres: { database: paperless } } }. What is granted stands in the Secret INSTANCE-NAME, such as paperless-database. Default: nothing.",

@@ -78,7 +78,7 @@ const textAt = (target: unknown, path: string): string | undefined => {
  */
 const besides: readonly CapabilityName[] = ["dns", "metrics", "syncedSecrets", "sealedSecrets", "gpus"];
 
-const usesOf = ({ args }: OwnContext): Workload["uses"] =>
+export const usesOf = ({ args }: OwnContext): Workload["uses"] =>
   [...new Set(writtenClaims(args).map(({ capability }) => capability))]
     .filter((capability) => !besides.includes(capability))
     .map((capability) => ({ capability, to: purposesOf(capability) }));

@@ -31,7 +31,8 @@ const databaseTwiceRule = defineRule({
 const readAgain = { "cnpg.io/reload": "true" } as const;
 
 /** What services claim is made in the first cluster that is declared. */
-const clusterOfClaims = ({ args }: Pick<CnpgContext, "args">): string | undefined => Object.keys(args.clusters)[0];
+export const clusterOfClaims = ({ args }: Pick<CnpgContext, "args">): string | undefined =>
+  Object.keys(args.clusters)[0];
 
 /** The Secret of a database's owner, and the password in it. */
 const secretOf = ({ instance }: Pick<CnpgContext, "instance">, { ask }: Claimed<"postgres">): string =>

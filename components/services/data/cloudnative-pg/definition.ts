@@ -1,6 +1,7 @@
 import { defineService, type ReleasePlan, type StatedPermissions } from "@isthmus/core";
 import { dashboard } from "./dashboard.ts";
 import { checkCnpg, cnpgSchema, type CnpgArgs, type CnpgContext } from "./schema.ts";
+import { checkVectorChord } from "./vectorchord.ts";
 import { checkDatabases, databasePasswords, grantDatabase } from "./databases.ts";
 import { archivesOf } from "./backups.ts";
 import { checkCopies } from "./copies.ts";
@@ -22,7 +23,12 @@ export const cloudnativePg = defineService<CnpgArgs>({
   requires: ({ clusters }) => ["certificates", ...(Object.keys(clusters).length > 0 ? (["volumes"] as const) : [])],
   wants: () => ["backupStore"],
   provides: ["postgres"],
-  check: (context) => [...checkCnpg(context), ...checkCopies(context), ...checkDatabases(context)],
+  check: (context) => [
+    ...checkCnpg(context),
+    ...checkCopies(context),
+    ...checkDatabases(context),
+    ...checkVectorChord(context),
+  ],
   grants: (context) => ({ postgres: (claim) => grantDatabase(context, claim) }),
   generates: (context) => databasePasswords(context).map((name) => ({ name, kind: "password", length: 32 })),
   footprint: (context) => ({

@@ -5,6 +5,7 @@ import { certificatesOf, databaseObjects, serverCertificate } from "./databases.
 import { copying, sourceObjects } from "./copies.ts";
 import type { ClusterArgs, CnpgContext } from "./schema.ts";
 import { barmanRelease, clusterWorkloadName } from "./names.ts";
+import { preloadedIn } from "./vectorchord.ts";
 import { clusterPlaces, synchronousFollowers } from "./workloads.ts";
 import { images } from "../pins.ts";
 
@@ -58,6 +59,7 @@ function clusterObject(context: CnpgContext, { name, settings, stored }: Cluster
         postgresql: {
           // The operator's own CA signs the servers' certificates; nobody gets in without TLS.
           pg_hba: ["hostnossl all all all reject"],
+          ...preloadedIn(context, name),
           ...(followers === 0 ? {} : { synchronous: synchronous(followers) }),
         },
         // Metrics without a CRD of somebody else's: Prometheus finds pods by these annotations.

@@ -121,7 +121,8 @@ function transport(context: Context, route: Route): ObjectPlan[] {
 }
 
 function ingressRoute(context: Context, route: Route): ObjectPlan {
-  const { service, port, scheme, verify } = route.backend;
+  const { service, port, scheme, verify, sticky } = route.backend;
+  const affinity = sticky === true ? { sticky: { cookie: { secure: true, httpOnly: true } } } : {};
   return {
     id: `route-${route.name}`,
     claimedBy: route.claimedBy,
@@ -141,7 +142,13 @@ function ingressRoute(context: Context, route: Route): ObjectPlan {
               .join(" || "),
             middlewares: chainOf(context, route).map(({ suffix }) => ({ name: `${context.instance}-${suffix}` })),
             services: [
-              { name: service, port, scheme, ...(verify === undefined ? {} : { serversTransport: route.name }) },
+              {
+                name: service,
+                port,
+                scheme,
+                ...affinity,
+                ...(verify === undefined ? {} : { serversTransport: route.name }),
+              },
             ],
           },
         ],
