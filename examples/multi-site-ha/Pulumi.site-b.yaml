@@ -114,7 +114,9 @@ config:
         reach: { network: overlay, port: 30020 }
         hostName: vault.site-b.home.arpa
       cloudnative-pg:
-        clusters: { main: { instances: 3, size: 10Gi } }
+        clusters:
+          main: { instances: 3, size: 10Gi }
+          copy-of-site-a: { instances: 1, size: 10Gi, follows: { site: site-a, cluster: main } }
       monitoring:
         size: 50Gi
         grafana: { hostName: grafana.site-b.example.com, exposure: public }

@@ -9,7 +9,6 @@ overlay-controller:
   shows: sites."site-a".overlay.controller == 'k3s-a-server-1'
   from: [fleet: overlay.controller]
   needs: [overlay]
-  differs: ZeroTier's own controller, without ztnet's web pages. `npx isthmus controller` backs it up and moves it to site B.
 flow-rules:
   says: ZeroTier's flow rules
   shows: contains(sites."site-a".overlayRules, 'ipdest 10.147.17.10/32 and dport 30010;')
@@ -252,7 +251,9 @@ disks:
   waits-for: volumes of charts in the budget
 alert-split-brain:
   says: alerts on a split brain
-  waits-for: services that both sites share
+  shows: sites."site-b".objects[?manifest.kind=='PrometheusRule'].manifest.spec.groups[].rules[] | [?alert=='DatabaseWrittenTwice']
+  from: [site-b: services.cloudnative-pg.clusters.copy-of-site-a]
+  needs: [prometheus]
 heal-backoff:
   says: healing waits when the link flaps
   waits-for: an object store over both sites
