@@ -103,7 +103,7 @@ function whereItStands({ name, node, settings, from }: Stated): Stands {
   if (node.machine === undefined || sizes === undefined)
     throw new Error(`${name} passed its schema, and is neither a VM nor a machine whose sizes are known`);
   const sizesFrom = below(from, "machine");
-  const { address = node.address, port, user = settings.ssh.user, hostKey, mac } = node.machine;
+  const { address = node.address, port, user = settings.ssh.user, hostKey, mac, prepare } = node.machine;
   return {
     host: name,
     architecture: sizes.architecture,
@@ -111,7 +111,7 @@ function whereItStands({ name, node, settings, from }: Stated): Stands {
     memory: sizes.memory,
     disks: disksOf(node.machine, sizesFrom),
     sizesFrom,
-    machine: { address, port, user, hostKey },
+    machine: { address, port, user, hostKey, ...(prepare && settings.prepare && { prepared: true }) },
     ...(mac === undefined ? {} : { mac }),
   };
 }

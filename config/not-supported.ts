@@ -41,15 +41,6 @@ export const notSupported: readonly NotSupported[] = [
     ],
   },
   {
-    topic: "a jump host",
-    so: "SSH goes straight from the computer that runs `pulumi up` to every machine",
-    instead: "run `pulumi up` on a computer in the site's network, or over a VPN that reaches the machines",
-    keys: [
-      ...["jumphost", "jump", "bastion", "bastionhost", "bastionuser", "bastionaddress", "proxyjump", "proxycommand"],
-      ...["sshproxy", "sshbastion", "sshjumphost", "ansiblesshcommonargs"],
-    ],
-  },
-  {
     topic: "login with a password",
     so: "machines are reached with an SSH key, and sudo must not ask for a password",
     instead: "copy the public key there with `ssh-copy-id`, and give the user NOPASSWD in /etc/sudoers.d",
@@ -59,10 +50,9 @@ export const notSupported: readonly NotSupported[] = [
     ],
   },
   {
-    topic: "an HTTP proxy",
-    so: "hosts and nodes download without a proxy",
-    instead:
-      "name mirrors with `kubernetes.source.url`, `kubernetes.registries.mirrors` and `chartMirror` (docs/guide/air-gap.md)",
+    topic: "an HTTP proxy for VMs and pods",
+    so: "only existing machines are set up to download through a proxy",
+    instead: "write `prepare.httpProxy` for those; for VMs, name mirrors (docs/guide/air-gap.md)",
     keys: ["proxy", "httpproxy", "httpsproxy", "noproxy", "proxyenv", "containerdhttpproxy", "etcds3proxy"],
   },
   {
@@ -108,7 +98,7 @@ export const notSupported: readonly NotSupported[] = [
   {
     topic: "another folder for k3s' data",
     so: "k3s keeps its data in /var/lib/rancher/k3s, where scripts, snapshots and restores look for it",
-    instead: "mount a disk at /var/lib/rancher before the first `pulumi up`",
+    instead: "give the node a data disk at /var/lib/rancher (docs/guide/prepare.md) before the first `pulumi up`",
     keys: ["datadir", "k3sdatadir", "rancherdatadir", "defaultlocalstoragepath", "localstoragepath"],
   },
   {

@@ -1,6 +1,14 @@
 import { policyException, shapes } from "@isthmus/core";
 import { firewallSettings } from "@isthmus/firewall";
-import { boardNames, hostSchema, linuxUser, missingSizes } from "@isthmus/hosts";
+import {
+  boardNames,
+  hostSchema,
+  jumpHostSchema,
+  linuxUser,
+  missingSizes,
+  mountShape,
+  prepareSettings,
+} from "@isthmus/hosts";
 import { k3sSettings } from "@isthmus/k3s";
 import { hypervisorSchema, proxmoxSchema, segmentShape, vmSchema } from "@isthmus/proxmox";
 import { z } from "zod";
@@ -51,6 +59,7 @@ const dataDisk = z.strictObject({
     .default("/var/lib/longhorn")
     .describe("Where it is mounted. Default: /var/lib/longhorn."),
   tags: shapes.diskTags.optional().describe("What Longhorn may choose it by, such as [nvme]. Default: none."),
+  ...mountShape,
 });
 
 const mountedApart = (disks: readonly { readonly mountPath: string }[]): boolean =>
@@ -62,6 +71,7 @@ const machineShape = hostSchema.extend({
     .describe(
       "MAC address of its network card, such as D8:3A:DD:00:20:11: the router reserves the machine's address for it (docs/guide/router.md). Default: not stated.",
     ),
+  prepare: z.boolean().default(true).describe("false leaves it out of the site's `prepare`. Default: true."),
   board: z
     .enum(boardNames)
     .optional()
@@ -79,7 +89,7 @@ const machineShape = hostSchema.extend({
     .union([dataDisk, z.array(dataDisk).min(1).refine(mountedApart, "disks that have a mountPath each")])
     .optional()
     .describe(
-      "A data disk that /etc/fstab mounts, or a list of several. k3s waits for it at each start, and nothing is written to its place while it is away. Default: none is known of.",
+      "A data disk, or a list of several. k3s waits for it at each start, and nothing is written to its place while it is away. Default: none is known of.",
     ),
 });
 
@@ -168,9 +178,30 @@ export const siteSchema = z.strictObject({
       privateKey: secretName
         .default("sshKey")
         .describe("The secret that holds the SSH private key for the machines. Default: sshKey."),
+      passphrase: secretName
+        .optional()
+        .describe("The secret that holds the passphrase of that key. Default: it has none."),
+      agent: z
+        .boolean()
+        .optional()
+        .describe(
+          "Logs in with the SSH agent (SSH_AUTH_SOCK) instead, so that the stack holds no key. Default: false.",
+        ),
+      jumpHost: jumpHostSchema
+        .optional()
+        .describe("A host through which SSH reaches all nodes, with the same key. Default: none."),
     })
+    .refine(
+      ({ agent, passphrase }) => agent !== true || passphrase === undefined,
+      "must have either `agent` or `passphrase`, not both",
+    )
     .prefault({})
     .describe("How the machines are reached."),
+  prepare: prepareSettings
+    .optional()
+    .describe(
+      "Prepares the existing machines for k3s (docs/guide/prepare.md); cloud-init does that for VMs. {} switches it on. Default: they are only checked.",
+    ),
   secretsFile: z
     .string()
     .regex(

@@ -25,6 +25,7 @@ const anyText: Readonly<Record<string, string>> = {
   "site.config.isthmus:site.nodes.*.taints[].value": "a taint's value: components/core/labels.ts",
   "site.config.isthmus:site.nodes.*.machine.hostKey": "a public key: components/core/host-key.ts",
   "site.config.isthmus:site.kubernetes.snapshots.schedule": "a schedule: components/core/schedule.ts",
+  "site.config.isthmus:site.ssh.jumpHost.hostKey": "a public key: components/core/host-key.ts",
   "site.config.isthmus:site.kubernetes.registries.rewrites.*.<name>": "a regular expression, tried by its schema",
   "site.config.isthmus:site.kubernetes.registries.rewrites.*.*": "what takes the place of a match",
   "site.config.isthmus:site.kubernetes.registries.logins.*.username": "each registry has its own rules for names",

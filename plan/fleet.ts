@@ -12,6 +12,7 @@ import { checkNodeNetworks } from "../config/rules/node-networks.ts";
 import { checkNodes } from "../config/rules/nodes.ts";
 import { checkOverlay } from "../config/rules/overlay.ts";
 import { checkController } from "../config/rules/overlay-controller.ts";
+import { checkPreparation } from "../config/rules/preparation.ts";
 import { checkState } from "../config/rules/state.ts";
 import { bind } from "./bindings.ts";
 import { withBackupsElsewhere } from "./backups-elsewhere.ts";
@@ -95,6 +96,7 @@ export function planFleet(model: Model): FleetPlan {
     ...checkOverlay(model),
     ...checkController(model),
     ...checkFirewall(model),
+    ...checkPreparation(model),
     ...checkAddresses(model),
     ...checkNodes(model),
     ...checkNodeNetworks(model),
@@ -141,7 +143,7 @@ function planSite(
   const { facts } = stated;
   // What runs there is planned first: hosts are prepared for it.
   const services = planSiteServices(stated, names);
-  const preparation = planPreparation(facts, services.plan);
+  const preparation = planPreparation(stated, services.plan, model);
   const cluster = planSiteCluster(stated.site, namesOnHosts(stated.site, stated.plans, names.all));
   const firewall = planFirewall({ ...model, site: stated.site, services: services.plan });
   const machines = planSiteMachines(stated.site, facts.domain, { services: services.plan, firewall });

@@ -36,7 +36,8 @@ export const snapshotSecrets = { accessKey: "snapshotAccessKey", secretKey: "sna
 function machineSecrets({ ssh, proxmox, nodes, kubernetes }: SiteModel): { name: string; for: string }[] {
   const used = proxmox !== undefined && nodes.some((node) => node.vm !== undefined);
   return [
-    { name: ssh.privateKey, for: "SSH to the machines" },
+    ...(ssh.agent === true ? [] : [{ name: ssh.privateKey, for: "SSH to the machines" }]),
+    ...(ssh.passphrase === undefined ? [] : [{ name: ssh.passphrase, for: "the passphrase of the SSH key" }]),
     ...(kubernetes.snapshots.s3 === undefined
       ? []
       : Object.values(snapshotSecrets).map((name) => ({ name, for: "the bucket of etcd snapshots" }))),

@@ -12,6 +12,7 @@ import { buildCluster } from "./stages/cluster.ts";
 import { buildFirewall } from "./stages/firewall.ts";
 import { buildMachines } from "./stages/machines.ts";
 import { buildOverlay } from "./stages/overlay.ts";
+import { buildPreparation } from "./stages/preparation.ts";
 import { buildServices } from "./stages/services.ts";
 
 export interface SiteInputs {
@@ -32,10 +33,7 @@ export interface SiteInputs {
   readonly archivesBefore?: KeptLines | undefined;
 }
 
-/**
- * Registers everything at one site: machines, the overlay that they join, their cluster, and what runs on it. One stage of the plan has
- * no resources: the cluster looks whether hosts are prepared.
- */
+/** Registers everything at one site: machines, their preparation, the overlay that they join, their cluster, and what runs on it. */
 export function buildSite({
   plan,
   secret,
@@ -50,8 +48,9 @@ export function buildSite({
   const { name: site } = plan.facts;
   const parent = new Site(site, siteArgs(plan));
   const machines = buildMachines(plan, { secret, parent });
-  const joined = buildOverlay(plan, { secret, parent, machines, before: membersBefore, peers });
-  const after = buildFirewall(plan, { secret, parent, machines, joined: joined?.members });
+  const prepared = buildPreparation(plan, { secret, parent, machines });
+  const joined = buildOverlay(plan, { secret, parent, machines, prepared, before: membersBefore, peers });
+  const after = buildFirewall(plan, { secret, parent, machines, prepared, joined: joined?.members });
   const { cluster, kubeconfig, provider } = buildCluster(plan, { secret, parent, machines, after, apiAt, before });
   const known = knownValues(plan, { secret, parent, peers });
   const { keys, made } = buildServices({ site, services: plan.services, ...known, provider, cluster, parent, mirror });

@@ -31,6 +31,8 @@ export const command = declare({
       "what the machines are, if --node does not say so: a board such as raspberry-pi-5-8gb, or amd64/4/8Gi",
       readHardware,
     ),
+    measure: flag("logs in to the machines of --node and --inventory for their architecture, cores, memory and disk"),
+    identity: file("the SSH private key for --measure (default: the SSH agent)"),
     network: readAs("network", "the network of the machines (default: the /24 of the first one)", readNetwork),
     api: readAs(
       "address",

@@ -1,8 +1,8 @@
 import type { Input } from "@pulumi/pulumi";
 
 /**
- * What work on a machine needs to know about it, whoever created it: a VM and a Raspberry Pi look alike from here. Who logs in
- * with which key is the caller's; nothing here is secret.
+ * What work on a machine needs to know about it, whoever created it: a VM and a Raspberry Pi look alike from here. The
+ * private key is the caller's.
  */
 export interface MachineConnection {
   readonly name: string;
@@ -18,4 +18,8 @@ export interface MachineConnection {
   readonly hostKey: Input<string>;
   /** Changes when the machine is replaced by another one. Belongs in `triggers` of everything that is done on it. */
   readonly machineId: Input<string>;
+  /** A host to go through, with the same key. Default: none. */
+  readonly jumpHost?: Pick<MachineConnection, "address" | "port" | "user" | "hostKey"> | undefined;
+  /** The secret passphrase of the private key, or that the SSH agent is used in its place. Default: neither. */
+  readonly login?: { readonly passphrase: Input<string> } | { readonly agent: true } | undefined;
 }

@@ -21,6 +21,10 @@ export interface NodeDisk {
   readonly size: Bytes;
   /** What Longhorn chooses it by, such as `nvme`. Default: none. */
   readonly tags?: readonly string[] | undefined;
+  /** Of its file system, by which preparation mounts it. Default: somebody else mounts it. */
+  readonly uuid?: string | undefined;
+  /** The device that gets that file system if it is blank. Default: nothing is formatted. */
+  readonly formatIfBlank?: string | undefined;
   /** Where its size stands. */
   readonly from: SourcePath;
 }
@@ -62,6 +66,8 @@ export interface NodeMachine {
   readonly user: string;
   /** The machine's own SSH public key. */
   readonly hostKey: string;
+  /** Isthmus prepares it. Default: its owner does. */
+  readonly prepared?: true;
 }
 
 /**

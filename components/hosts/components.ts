@@ -1,1 +1,2 @@
 export { Machine, type MachineArgs } from "./machine.ts";
+export { Preparation, type PreparationArgs } from "./preparation.ts";

@@ -8,4 +8,7 @@ export {
   type StatedSizes,
 } from "./boards.ts";
 export { planMachine, type KnownMachine, type MachineNode } from "./plan.ts";
-export { hostSchema, linuxUser } from "./schema.ts";
+export { planHost, prepareParameters, type HostPlan } from "./host-plan.ts";
+export { hostSchema, jumpHostSchema, linuxUser } from "./schema.ts";
+export { hostScripts } from "./scripts.ts";
+export { mountShape, prepareSettings } from "./settings.ts";

@@ -16,13 +16,13 @@ const hostKey = z
 
 export const linuxUser = z.string().regex(/^[a-z_][-a-z0-9_]{0,31}$/, "must be a Linux user name");
 
+export const addressOrName = z
+  .string()
+  .regex(/^[A-Za-z0-9]([-.:A-Za-z0-9]*[A-Za-z0-9])?$/, "must be an address or a DNS name");
+
 /** An existing machine, such as a Raspberry Pi or a desktop; set at the node. */
 export const hostSchema = z.strictObject({
-  address: z
-    .string()
-    .regex(/^[A-Za-z0-9]([-.:A-Za-z0-9]*[A-Za-z0-9])?$/, "must be an address or a DNS name")
-    .optional()
-    .describe("Where SSH reaches it, if that is not the machine's address as a node."),
+  address: addressOrName.optional().describe("Where SSH reaches it, if that is not the machine's address as a node."),
   port: z.int().min(1).max(65535).default(22).describe("TCP port of SSH. Default: 22."),
   user: linuxUser
     .optional()
@@ -30,4 +30,12 @@ export const hostSchema = z.strictObject({
   hostKey: hostKey.describe(
     "The machine's own SSH public key, `ssh-ed25519 AAAA…`: a machine that shows another one is not trusted.",
   ),
+});
+
+/** A host through which SSH reaches the machines of a site. */
+export const jumpHostSchema = hostSchema.extend({
+  address: addressOrName.describe("Its address or DNS name."),
+  user: linuxUser
+    .optional()
+    .describe("User to log in as; needs neither sudo nor a shell. Default: `ssh.user` of the site."),
 });

@@ -25,7 +25,8 @@ export class Controller extends ComponentResource {
   constructor(name: string, args: ControllerArgs, options?: ComponentResourceOptions) {
     const { plan, site, nodes, elsewhere, machines, privateKey } = args;
     super("isthmus:overlay:Controller", name, { node: plan.node }, options);
-    const scripted = { parent: this, provider: new Provider(`${name}-scripts`, {}, { parent: this }) };
+    const provider = new Provider(`${name}-scripts`, {}, { parent: this });
+    const scripted = { parent: this, provider, dependsOn: [...(args.after ?? [])] };
     const found = nodes.map((node) => {
       const call = {
         ...onMachine(node, lookUp(machines, node, "machine"), privateKey),

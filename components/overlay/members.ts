@@ -41,7 +41,8 @@ export class Members extends ComponentResource {
       options,
     );
     // A provider of their own: the engine starts default ones in turn.
-    const scripted = { parent: this, provider: new Provider(`${name}-scripts`, {}, { parent: this }) };
+    const provider = new Provider(`${name}-scripts`, {}, { parent: this });
+    const scripted = { parent: this, provider, dependsOn: [...(args.after ?? [])] };
     const found = plan.nodes.map(({ node, parameters }) => {
       const asked = askingOf(before[node], Date.now());
       const script = new RemoteScript(

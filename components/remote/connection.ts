@@ -12,6 +12,10 @@ export interface Hop {
   readonly user?: string;
   /** Private key, OpenSSH or PEM format. Secret. */
   readonly privateKey: Input<string>;
+  /** Of the private key. Secret. Default: it has none. */
+  readonly passphrase?: Input<string> | undefined;
+  /** The SSH agent at `SSH_AUTH_SOCK` is used, and `privateKey` is not. It is never forwarded. */
+  readonly agent?: true | undefined;
   /**
    * The host's own public key, as in `known_hosts` without the name: `ssh-ed25519 AAAA…` or ECDSA; of RSA keys
    * `remote.Command` asks for SHA-1. A host that shows another key is not trusted.

@@ -38,6 +38,8 @@ function connectionArgs(connection: Connection): remote.ConnectionArgs {
   return connection.proxy === undefined ? args : { ...args, proxy: hopArgs(connection.proxy) };
 }
 
-function hopArgs({ host, port, user, privateKey, hostKey }: Hop): remote.ConnectionArgs {
-  return { host, port: port ?? 22, user: user ?? "root", privateKey, hostKey, ...dialLimits };
+function hopArgs({ host, port, user, privateKey, passphrase, agent, hostKey }: Hop): remote.ConnectionArgs {
+  // The provider finds the agent by SSH_AUTH_SOCK.
+  const key = agent ? {} : { privateKey, ...(passphrase === undefined ? {} : { privateKeyPassword: passphrase }) };
+  return { host, port: port ?? 22, user: user ?? "root", ...key, hostKey, ...dialLimits };
 }

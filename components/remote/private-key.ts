@@ -31,7 +31,7 @@ export function privateKeyTrouble(text: string): string | undefined {
 }
 
 const passphrase =
-  "has a passphrase, but nobody is there to type it: remove it from a copy with: ssh-keygen -p -N '' -f KEY";
+  "has a passphrase, but nobody is there to type it: name its secret in `ssh.passphrase`, or remove it from a copy with: ssh-keygen -p -N '' -f KEY";
 
 /** OpenSSH's format names the cipher in its first field (PROTOCOL.key), PEM in a header. */
 function encrypted(kind: string, text: string): boolean {

@@ -38,6 +38,8 @@ export interface RemoteScriptArgs {
    * answer from here as before. Default: it does not.
    */
   readonly confirmed?: { readonly parameters: Parameters; readonly ports: readonly number[] } | undefined;
+  /** It may reboot its host: it runs again over a new connection when it exits with 76 or is cut off. Excludes `confirmed`. Default: false. */
+  readonly reconnects?: boolean;
   /** What identifies the host, usually the machine's id: a change runs the script as a new resource. */
   readonly triggers?: readonly Input<string>[];
 }
@@ -56,7 +58,8 @@ export class RemoteScript extends Command {
 function commandArgs(args: RemoteScriptArgs): ConstructorParameters<typeof Command>[1] {
   const { script, host, connection, triggers = [] } = args;
   const hosts = [{ name: host, connection }];
-  return runnerArgs({ name: script.name, hosts, ...calling(args), ...confirmation(args), triggers });
+  const again = args.reconnects === true ? { environment: { ISTHMUS_RECONNECTS: "1" } } : confirmation(args);
+  return runnerArgs({ name: script.name, hosts, ...calling(args), ...again, triggers });
 }
 
 /** The same script on the same input, told besides that it is the second time. */

@@ -1,6 +1,7 @@
 import { askAnother, runOnAnyHost, twoMinutes, type Patience } from "./any-host.ts";
 import { runConfirmed, type Confirmation } from "./confirming.ts";
-import { unusableKey } from "./private-key.ts";
+import { unusableLogin } from "./login.ts";
+import { runReconnecting } from "./reconnecting.ts";
 import { ConnectionLostError, UnreachableError, type KnownHost, type RunResult } from "./ssh.ts";
 import type { Trouble } from "./trouble.ts";
 
@@ -11,6 +12,7 @@ export interface Told {
   /**
    * `ISTHMUS_COMMAND`: the command line. `ISTHMUS_NONE`: what it means if all ask for another host. `ISTHMUS_DIALS`: how often
    * hosts are tried at most; without it for two minutes. `ISTHMUS_CONFIRMATION`: what says that the one host is reached as before, in JSON.
+   * `ISTHMUS_RECONNECTS`: set if the command may reboot the one host.
    */
   readonly environment: Readonly<Record<string, string | undefined>>;
 }
@@ -20,7 +22,7 @@ export async function runAsTold({ stdin, environment }: Told): Promise<RunResult
   const end = stdin.indexOf("\n");
   const hosts = JSON.parse(stdin.slice(0, end)) as KnownHost[];
   const command = environment["ISTHMUS_COMMAND"] ?? "";
-  const unusable = hosts.map(({ privateKey }) => unusableKey(privateKey)).find((trouble) => trouble !== undefined);
+  const unusable = hosts.map(unusableLogin).find((trouble) => trouble !== undefined);
   if (unusable !== undefined) return failed(hosts, unusable);
   try {
     const run = { command, input: stdin.slice(end + 1) };
@@ -29,6 +31,8 @@ export async function runAsTold({ stdin, environment }: Told): Promise<RunResult
     const [only] = hosts;
     if (confirmation !== undefined && only !== undefined)
       return await runConfirmed(only, run, { ...(JSON.parse(confirmation) as Confirmation), patience: limits });
+    if (environment["ISTHMUS_RECONNECTS"] !== undefined && only !== undefined)
+      return await runReconnecting(only, run, limits);
     const result = await runOnAnyHost(hosts, run, limits);
     const none = environment["ISTHMUS_NONE"] ?? "";
     return result.status === askAnother && none !== "" ? { ...result, stderr: `${result.stderr}${none}\n` } : result;

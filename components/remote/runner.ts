@@ -51,12 +51,16 @@ export function knownHost(name: string, connection: Connection): Output<KnownHos
 
 function knownHop(hop: Hop): Output<KnownHop> {
   const known = all([hop.host, hop.port ?? 22, hop.user ?? "root", hop.privateKey, hop.hostKey]);
-  return all([known, hop.otherwise]).apply(([[host, port, user, privateKey, hostKey], otherwise]) => ({
-    host,
-    ...(otherwise === undefined ? {} : { otherwise }),
-    port,
-    user,
-    privateKey,
-    hostKey,
-  }));
+  return all([known, hop.otherwise, hop.passphrase]).apply(
+    ([[host, port, user, privateKey, hostKey], otherwise, passphrase]) => ({
+      host,
+      ...(otherwise === undefined ? {} : { otherwise }),
+      port,
+      user,
+      privateKey,
+      hostKey,
+      ...(passphrase === undefined ? {} : { passphrase }),
+      ...(hop.agent && { agent: hop.agent }),
+    }),
+  );
 }

@@ -1,16 +1,15 @@
 // ssh2 is CommonJS: Node finds only its default export.
 import ssh2, { type Client, type ConnectConfig } from "ssh2";
-import { unusableKey } from "./private-key.ts";
-import { otherKey, whyLost, whyNoSession, type Trouble } from "./trouble.ts";
+import { credentials, unusableLogin, type Login } from "./login.ts";
+import { atJumpHost, notForwarded, otherKey, whyLost, whyNoSession, type Trouble } from "./trouble.ts";
 
 /** A hop of a connection with everything known: what the command line tools and `any-host` connect with. */
-export interface KnownHop {
+export interface KnownHop extends Login {
   readonly host: string;
   /** Another address of it, tried where the first does not answer. */
   readonly otherwise?: string | undefined;
   readonly port: number;
   readonly user: string;
-  readonly privateKey: string;
   readonly hostKey: string;
 }
 export interface KnownHost extends KnownHop {
@@ -64,7 +63,7 @@ export class ConnectionLostError extends Error {
  */
 export async function runOverSsh(host: KnownHost, run: Run): Promise<RunResult> {
   const keys = [host, ...(host.proxy === undefined ? [] : [host.proxy])];
-  const trouble = keys.map(({ privateKey }) => unusableKey(privateKey)).find((one) => one !== undefined);
+  const trouble = keys.map(unusableLogin).find((one) => one !== undefined);
   if (trouble !== undefined) throw new UnreachableError(host.name, trouble);
   const open: Client[] = [];
   try {
@@ -92,7 +91,9 @@ async function connect({ otherwise, ...host }: KnownHost, open: Client[]): Promi
 
 async function connectTo(host: KnownHost, open: Client[]): Promise<Client> {
   if (host.proxy === undefined) return dial(host, open);
-  const proxy = await dial(host.proxy, open);
+  const proxy = await dial(host.proxy, open).catch((error: unknown) => {
+    throw error instanceof UnreachableError ? new UnreachableError(host.host, atJumpHost(error.trouble)) : error;
+  });
   return dial(host, open, await through(proxy, host));
 }
 
@@ -107,7 +108,7 @@ function through(proxy: Client, host: KnownHost): Promise<NonNullable<ConnectCon
     proxy.forwardOut("127.0.0.1", 0, host.host, host.port, (error, channel) => {
       clearTimeout(timer);
       if (error === undefined) resolve(channel);
-      else reject(failed(error));
+      else reject(new UnreachableError(where, notForwarded(error, host)));
     });
   });
 }
@@ -156,7 +157,7 @@ function dialling(hop: KnownHop, keyType: string): ConnectConfig {
     host: hop.host,
     port: hop.port,
     username: hop.user,
-    privateKey: hop.privateKey,
+    ...credentials(hop),
     readyTimeout: dialTimeout,
     // A host that dies is noticed after 20 seconds, of which ssh2 waits for three answers.
     keepaliveInterval: 5_000,

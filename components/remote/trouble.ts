@@ -27,6 +27,18 @@ export function otherKey({ host, port, hostKey }: Place, shown: string): Trouble
   };
 }
 
+/** The same trouble, of the jump host rather than of the host behind it. */
+export const atJumpHost = (trouble: Trouble): Trouble => ({
+  ...trouble,
+  because: `at the jump host (\`ssh.jumpHost\`): ${trouble.because}`,
+});
+
+/** The jump host let us in, but opened no connection to the host. */
+export const notForwarded = (error: Error, { host, port }: Place): Trouble => ({
+  because: `the jump host does not connect to ${host} port ${port}: ${error.message}`,
+  fix: "make sure that the host is up, and that sshd on the jump host permits it (AllowTcpForwarding, PermitOpen)",
+});
+
 /** Why no session came about. */
 export function whyNoSession(error: Failed, place: Place): Trouble {
   const at = `${place.host} port ${place.port}`;
@@ -70,6 +82,13 @@ function byLayer(error: Failed, place: Place, at: string): Trouble {
     return {
       because: `${at} does not let ${place.user} in with this key`,
       fix: `put the key's public half into ~${place.user}/.ssh/authorized_keys there, or set the right user; sshd's journal there says why it refused the key`,
+      lasting: true,
+    };
+  }
+  if (error.level === "agent") {
+    return {
+      because: `the SSH agent failed: ${error.message}`,
+      fix: "make sure that `ssh-add -l` lists the key",
       lasting: true,
     };
   }

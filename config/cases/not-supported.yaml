@@ -77,21 +77,6 @@ external-database:
     problem: '"datastore-endpoint" is not supported (an external database): servers keep the cluster''s state in etcd, which snapshots, restores and the checks of quorum rely on'
     fix: remove `datastore-endpoint`; set `nodes.NAME.role` to `server` for one node, or for three
 
-jump-host:
-  base: three-raspberry-pis
-  edit:
-  - file: Pulumi.home.yaml
-    replace: 'ssh: { privateKey: sshKey }'
-    with: 'ssh: { privateKey: sshKey, jumpHost: 10.0.20.2 }'
-  expected:
-  - rule: not-supported
-    file: Pulumi.home.yaml
-    line: 6
-    path: ssh.jumpHost
-    value: '"jumpHost"'
-    problem: '"jumpHost" is not supported (a jump host): SSH goes straight from the computer that runs `pulumi up` to every machine'
-    fix: remove `jumpHost`; run `pulumi up` on a computer in the site's network, or over a VPN that reaches the machines
-
 password-of-a-machine:
   base: three-pis
   edit:
@@ -121,8 +106,8 @@ http-proxy:
     line: 22
     path: kubernetes.http_proxy
     value: '"http_proxy"'
-    problem: '"http_proxy" is not supported (an HTTP proxy): hosts and nodes download without a proxy'
-    fix: remove `http_proxy`; name mirrors with `kubernetes.source.url`, `kubernetes.registries.mirrors` and `chartMirror` (docs/guide/air-gap.md)
+    problem: '"http_proxy" is not supported (an HTTP proxy for VMs and pods): only existing machines are set up to download through a proxy'
+    fix: remove `http_proxy`; write `prepare.httpProxy` for those; for VMs, name mirrors (docs/guide/air-gap.md)
 
 cluster-domain:
   base: three-raspberry-pis
@@ -218,7 +203,7 @@ data-dir:
     path: kubernetes.data-dir
     value: '"data-dir"'
     problem: '"data-dir" is not supported (another folder for k3s'' data): k3s keeps its data in /var/lib/rancher/k3s, where scripts, snapshots and restores look for it'
-    fix: remove `data-dir`; mount a disk at /var/lib/rancher before the first `pulumi up`
+    fix: 'remove `data-dir`; give the node a data disk at /var/lib/rancher (docs/guide/prepare.md) before the first `pulumi up`'
 
 cilium:
   base: three-raspberry-pis

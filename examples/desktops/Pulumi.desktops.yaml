@@ -4,6 +4,7 @@ config:
     networks:
       lan: { cidr: 192.168.1.0/24, gateway: 192.168.1.254, dns: [192.168.1.254] }
     ssh: { privateKey: sshKey }
+    prepare: {}
     nodes:
       desktop-1:
         role: server

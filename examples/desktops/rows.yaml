@@ -1,7 +1,9 @@
 # What the document of this homelab names. README.md shows it as a table; tools/examples says what each key means and proves the rest.
 arch:
   says: "Arch Linux desktops, swap off"
-  waits-for: machines that are prepared by the program, with each distribution's own packages
+  shows: >-
+    length(sites.desktops.nodes[].files[] | [?path=='prepare.env' && contains(content, 'DISABLE_SWAP=true') && contains(content, 'PACMAN_PACKAGES=(curl')]) == `4`
+  from: [{ desktops: prepare }]
 tailscale-management:
   says: SSH and the Kubernetes API only over Tailscale
   shows: >-

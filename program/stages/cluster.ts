@@ -5,7 +5,7 @@ import type { Output, Resource } from "@pulumi/pulumi";
 import type { SitePlan } from "../../plan/plans.ts";
 import { snapshotSecrets } from "../../plan/secrets.ts";
 import { leadingTo } from "../api-over-overlay.ts";
-import type { Machines } from "./machines.ts";
+import { sshKeyOf, type Machines } from "./machines.ts";
 import type { StageOptions } from "./options.ts";
 
 export interface ClusterOptions extends StageOptions {
@@ -62,7 +62,7 @@ function clusterArgs(
     machines,
     after,
     before,
-    privateKey: secret(site.ssh.privateKey),
+    privateKey: sshKeyOf(site, secret),
     snapshotKeys:
       snapshots.s3 === undefined
         ? undefined

@@ -1,6 +1,7 @@
 import type { MachineConnection } from "@isthmus/core";
 import { Machine as ExistingMachine } from "@isthmus/hosts/components";
 import { Machines as VirtualMachines } from "@isthmus/proxmox/components";
+import type { Input } from "@pulumi/pulumi";
 import type { SitePlan } from "../../plan/plans.ts";
 import type { StageOptions } from "./options.ts";
 
@@ -8,7 +9,10 @@ import type { StageOptions } from "./options.ts";
 export type Machines = Readonly<Record<string, MachineConnection>>;
 
 /** Makes the VMs and takes up the machines that are there; both look alike from here on. */
-export function buildMachines({ facts, machines, firewall }: SitePlan, { secret, parent }: StageOptions): Machines {
+export function buildMachines(
+  { facts, machines, firewall, site }: SitePlan,
+  { secret, parent }: StageOptions,
+): Machines {
   const virtual =
     machines.virtual === undefined
       ? {}
@@ -16,7 +20,23 @@ export function buildMachines({ facts, machines, firewall }: SitePlan, { secret,
   const existing = machines.existing.map(
     (plan) => [plan.name, new ExistingMachine(plan.name, { plan }, { parent })] as const,
   );
-  return administeredOver({ ...virtual, ...Object.fromEntries(existing) }, firewall?.over);
+  const reached = administeredOver({ ...virtual, ...Object.fromEntries(existing) }, firewall?.over);
+  return withLogin(reached, site, secret);
+}
+
+/** The private key for a site's machines; empty where the SSH agent holds it. */
+export const sshKeyOf = ({ ssh }: SitePlan["site"], secret: StageOptions["secret"]): Input<string> =>
+  ssh.agent === true ? "" : secret(ssh.privateKey);
+
+/** Adds what the site says of all its connections: jump host, and passphrase or agent. */
+function withLogin(machines: Machines, { ssh }: SitePlan["site"], secret: StageOptions["secret"]): Machines {
+  const shared = {
+    ...(ssh.jumpHost && { jumpHost: { ...ssh.jumpHost, user: ssh.jumpHost.user ?? ssh.user } }),
+    ...(ssh.passphrase !== undefined && { login: { passphrase: secret(ssh.passphrase) } }),
+    ...(ssh.agent === true && { login: { agent: ssh.agent } }),
+  };
+  if (Object.keys(shared).length === 0) return machines;
+  return Object.fromEntries(Object.entries(machines).map(([name, machine]) => [name, { ...machine, ...shared }]));
 }
 
 /** Until a new machine has joined the overlay, its own address is the way in. */

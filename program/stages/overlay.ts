@@ -1,15 +1,17 @@
 import { identitiesIn, overlayKey, type OverlayMembers } from "@isthmus/overlay";
 import { Controller, Members } from "@isthmus/overlay/components";
-import type { Input } from "@pulumi/pulumi";
+import type { Input, Resource } from "@pulumi/pulumi";
 import type { SitePlan } from "../../plan/plans.ts";
 import type { Peer } from "../peers.ts";
-import type { Machines } from "./machines.ts";
+import { sshKeyOf, type Machines } from "./machines.ts";
 import type { StageOptions } from "./options.ts";
 
 export interface OverlayOptions extends StageOptions {
   readonly machines: Machines;
   /** How this stack's last run that ended well found its machines there. */
   readonly before?: OverlayMembers | undefined;
+  /** The preparation of the machines, which may reboot them. */
+  readonly prepared: readonly Resource[];
   readonly peers: readonly Peer[];
 }
 
@@ -26,11 +28,11 @@ export interface Joined {
  */
 export function buildOverlay(
   { facts, site, overlay }: SitePlan,
-  { secret, parent, machines, before, peers }: OverlayOptions,
+  { secret, parent, machines, before, peers, prepared }: OverlayOptions,
 ): Joined | undefined {
   if (overlay?.join === undefined) return undefined;
   const { join: plan, controller } = overlay;
-  const reached = { machines, privateKey: secret(site.ssh.privateKey) };
+  const reached = { machines, privateKey: sshKeyOf(site, secret), after: prepared };
   const name = `${facts.name}-overlay`;
   if (plan.provider === "tailscale")
     return { members: new Members(name, { plan, ...reached, key: secret(overlayKey), before }, { parent }) };

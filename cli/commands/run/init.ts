@@ -14,13 +14,15 @@ import { isthmus, UserError } from "@isthmus/core";
 import { describeFindings } from "../../../config/describe.ts";
 import { planStackFiles, type PlannedFiles } from "../../../plan/stack-files.ts";
 import { ask, say, UsageError, type ExitCode } from "../../lib/command-line.ts";
+import { MissingError } from "../../lib/exit.ts";
 import { adoption } from "../../lib/init/adoption.ts";
 import { byAsking, withoutAsking, type Answers, type Given } from "../../lib/init/answers.ts";
 import { filesOf, type NewFleet } from "../../lib/init/files.ts";
 import { readInventory } from "../../lib/init/inventory.ts";
 import { knownKey } from "../../lib/init/known-hosts.ts";
-import { keyScan } from "../../lib/init/machine.ts";
+import { keyScan, type Machine } from "../../lib/init/machine.ts";
 import { carryOver, describeLeftOut, type Proposal } from "../../lib/init/proposal.ts";
+import { measure } from "../../lib/init/measure.ts";
 import { shownKey } from "../../lib/init/scan.ts";
 import { preview } from "./preview.ts";
 
@@ -28,6 +30,8 @@ interface Options extends Omit<Given, "machines" | "hardware"> {
   readonly folder: string;
   readonly node: Given["machines"];
   readonly machine: Given["hardware"];
+  readonly measure: boolean;
+  readonly identity: string | undefined;
   readonly inventory: string | undefined;
   readonly adopt: boolean;
   readonly hostKey: readonly (readonly [name: string, key: string])[];
@@ -40,7 +44,9 @@ export async function init(options: Options): Promise<ExitCode> {
   const { folder } = options;
   refuseStackFiles(folder);
   const listed = options.inventory === undefined ? undefined : readInventory(options.inventory, options.node);
-  const machines = listed?.machines ?? options.node;
+  if (options.identity !== undefined && !options.measure)
+    throw new UsageError("--identity is for --measure: give both.");
+  const machines = await Promise.all((listed?.machines ?? options.node).map((machine) => measured(machine, options)));
   const given: Given = { ...options, machines, api: options.api ?? listed?.api, hardware: options.machine };
   const answers = process.stdin.isTTY
     ? await byAsking(given, (question) => ask(question, "give it as an option"), say)
@@ -73,20 +79,32 @@ function refuseStackFiles(folder: string): void {
   );
 }
 
-/** With what is asked of the machines. */
-async function completed(answers: Answers, { folder, hostKey, knownHosts, adopt }: Options): Promise<NewFleet> {
+async function hostKeyOf(machine: Machine, { hostKey, knownHosts }: Options): Promise<string | undefined> {
   const known = knownHosts ?? join(homedir(), ".ssh/known_hosts");
   const text = existsSync(known) ? readFileSync(known, "utf8") : "";
+  const { address = machine.address, port } = machine.ssh ?? {};
+  const names = [address, machine.name].map((name) => (port === undefined ? name : `[${name}]:${port}`));
+  return new Map(hostKey).get(machine.name) ?? knownKey(text, names) ?? (await shownKey(address, port));
+}
+
+async function measured(machine: Machine, options: Options): Promise<Machine> {
+  if (!options.measure || machine.hardware !== undefined) return machine;
+  const { name, user = options.user ?? "root" } = machine;
+  const { address: host = machine.address, port = 22 } = machine.ssh ?? {};
+  const hostKey = await hostKeyOf(machine, options);
+  if (hostKey === undefined)
+    throw new MissingError(
+      `${name} cannot be measured: SSH does not answer at ${host}. Switch it on, or give --machine instead.`,
+    );
+  return { ...machine, hardware: await measure({ name, host, port, user, hostKey }, options.identity) };
+}
+
+/** With the keys of the machines. */
+async function completed(answers: Answers, options: Options): Promise<NewFleet> {
+  const { folder, hostKey, adopt } = options;
   const given = new Map(hostKey);
   const machines = await Promise.all(
-    answers.machines.map(async (machine) => {
-      const { address = machine.address, port } = machine.ssh ?? {};
-      const names = [address, machine.name].map((name) => (port === undefined ? name : `[${name}]:${port}`));
-      return {
-        ...machine,
-        hostKey: given.get(machine.name) ?? knownKey(text, names) ?? (await shownKey(address, port)),
-      };
-    }),
+    answers.machines.map(async (machine) => ({ ...machine, hostKey: await hostKeyOf(machine, options) })),
   );
   const strangers = [...given.keys()].filter((name) => !machines.some((machine) => machine.name === name));
   if (strangers.length > 0) throw new UsageError(`--host-key names no machine of these: ${strangers.join(", ")}`);

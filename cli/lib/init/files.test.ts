@@ -78,6 +78,7 @@ describe("the files of a new fleet", () => {
       config: {
         "isthmus:site": {
           networks: { lan: { cidr: "192.168.1.0/24" } },
+          prepare: {},
           nodes: {
             "pi-1": { role: "agent", address: "192.168.1.11", machine: { board: "raspberry-pi-5-8gb", hostKey: ours } },
             pc: {

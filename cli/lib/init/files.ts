@@ -83,6 +83,8 @@ function siteText(fleet: NewFleet): string {
     "    networks:",
     `      lan: { cidr: ${scalar(network)} }`,
     ...(user === "root" ? [] : [`    ssh: { user: ${scalar(user)} }`]),
+    "    # Installs packages, turns off swap and SSH passwords, and may reboot a new Pi: docs/guide/prepare.md.",
+    fleet.adopt === true ? "    prepare: { reportOnly: true } # only lists what differs" : "    prepare: {}",
     "    nodes:",
     ...machines.flatMap((machine) => machineLines(machine, user)),
     "    kubernetes:",

@@ -3,7 +3,8 @@ import { shapes, type Architecture } from "@isthmus/core";
 
 /** What a machine is, as far as planning needs it: a board that is sold in one size, or sizes. */
 export type Hardware =
-  { readonly board: Board } | { readonly architecture: Architecture; readonly cores: number; readonly memory: string };
+  | { readonly board: Board }
+  | { readonly architecture: Architecture; readonly cores: number; readonly memory: string; readonly disk?: string };
 
 /** A machine of the fleet that is to be written. */
 export interface Machine {

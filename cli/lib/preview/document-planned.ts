@@ -66,7 +66,9 @@ export const node = z.strictObject({
   files: z
     .array(
       z.strictObject({
-        path: says("Where it is on the node; user-data.yaml and meta-data.yaml are what cloud-init is told."),
+        path: says(
+          "Where it is on the node; user-data.yaml and meta-data.yaml are what cloud-init is told, prepare.env is how an existing machine is prepared.",
+        ),
         content: says("What it holds, secrets masked."),
       }),
     )

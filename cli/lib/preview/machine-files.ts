@@ -1,9 +1,11 @@
+import { prepareParameters } from "@isthmus/hosts";
 import { plannedNodes, registriesFile } from "@isthmus/k3s";
 import { maskedUserData, renderMetaData } from "@isthmus/proxmox";
+import { assignments } from "@isthmus/remote/script";
 import type { SitePlan } from "../../../plan/plans.ts";
 import { readable } from "../../../program/readable.ts";
 
-/** A file as it will be on a node, secrets masked. Cloud-init's own have a name without a folder. */
+/** A file as it will be on a node, secrets masked. The inputs of cloud-init and of preparation have a name without a folder. */
 export interface MachineFile {
   readonly node: string;
   readonly path: string;
@@ -11,13 +13,18 @@ export interface MachineFile {
 }
 
 /** What cloud-init is told of each VM, the firewall's rules, and k3s' files on every node. */
-export function machineFiles({ machines, cluster, firewall }: SitePlan): MachineFile[] {
+export function machineFiles({ machines, preparation, cluster, firewall }: SitePlan): MachineFile[] {
   const registries = registriesOf(cluster);
   return [
     ...(machines.virtual?.vms ?? []).flatMap(({ name: node, userData, metaData }) => [
       { node, path: "user-data.yaml", content: maskedUserData(userData) },
       { node, path: "meta-data.yaml", content: renderMetaData(metaData) },
     ]),
+    ...preparation.hosts.map((host) => ({
+      node: host.node.name,
+      path: "prepare.env",
+      content: assignments(prepareParameters(host)),
+    })),
     ...(firewall?.nodes ?? []).map(({ node, rules }) => ({ node, path: "/etc/isthmus/firewall.nft", content: rules })),
     ...plannedNodes(cluster).flatMap(({ node, files }) =>
       [...files, ...registries].map(({ path, content }) => ({ node: node.name, path, content })),

@@ -6,6 +6,8 @@ const hop = z.object({
   port: z.number(),
   user: z.string(),
   privateKey: z.string(),
+  passphrase: z.string().optional(),
+  agent: z.literal(true).optional(),
   hostKey: z.string(),
 });
 

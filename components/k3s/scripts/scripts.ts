@@ -64,7 +64,7 @@ export const scripts = {
   certificateState: loadScript(...service, certificates, entry("certificate-state")),
   osUpdates: loadScript(...service, part("packages"), entry("os-updates")),
   makeWay: loadScript(...service, ...drain, entry("make-way")),
-  updateOs: loadScript(...common, ...lease, entry("update-os")),
+  updateOs: loadScript(...common, ...lease, part("packages"), entry("update-os")),
   rebootHost: loadScript(...service, part("packages"), entry("reboot-host")),
   returnToService: loadScript(...service, ...drain, part("packages"), entry("return-to-service")),
   letGo: loadScript(...common, ...lease, entry("let-go")),

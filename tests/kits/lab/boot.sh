@@ -64,6 +64,8 @@ if [[ -e /proc/sysrq-trigger ]]; then
 fi
 
 umount -l /.machine
+# Of a host that plays a distribution: see ../systems.
+[[ ! -x /usr/lib/test-host-init/firmware ]] || /usr/lib/test-host-init/firmware
 exec env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8 HOME=/root \
   setpriv --bounding-set=-sys_time,-sys_boot,-sys_module \
   /usr/bin/python3 -I /usr/lib/test-host-init/start

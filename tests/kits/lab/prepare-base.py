@@ -59,6 +59,9 @@ os.makedirs(path("usr/lib/test-host-init"), exist_ok=True)
 for name in os.listdir(os.path.join(HERE, "init")):
     if name.endswith(".py") or name == "start":
         shutil.copy2(os.path.join(HERE, "init", name), path("usr/lib/test-host-init/" + name))
+# No namespace keeps swap apart: the real programs would change the machine's.
+for program in ("swapon", "swapoff"):
+    write("usr/sbin/" + program, "#!/bin/sh\necho 'a test host has no swap of its own' >&2\nexit 1\n", 0o755)
 write("etc/ssh/sshd_config", SSHD)
 write("etc/systemd/system/ssh.service", SSH_UNIT)
 os.makedirs(path("etc/systemd/system/multi-user.target.wants"), exist_ok=True)

@@ -24,6 +24,10 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   curl: "curl",
   nginx: "nginx-core",
   openssl: "openssl",
+  pacman: "pacman-package-manager",
+  tinyproxy: "tinyproxy-bin",
+  "mkfs.ext4": "e2fsprogs",
+  "systemd-analyze": "systemd",
   kubectl: "kubernetes-client",
 };
 

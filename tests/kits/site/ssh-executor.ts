@@ -8,6 +8,7 @@ import process from "node:process";
 import { execa } from "execa";
 import { runAsTold } from "../../../components/remote/run.ts";
 import { onItsHost, type Executor, type Outcome, type Run } from "../providers/executor.ts";
+import { isObject } from "../providers/values.ts";
 
 /** A run of a script, as it is noted. */
 export interface Session {
@@ -32,7 +33,7 @@ export const executor: Executor = {
 async function here({ connection, command, stdin, environment }: Run): Promise<Outcome> {
   const env = { ...process.env, ...environment };
   if (typeof connection["host"] === "string") {
-    const told = `${JSON.stringify([{ name: connection["host"], ...connection }])}\n${stdin}`;
+    const told = `${JSON.stringify([{ name: connection["host"], ...asKnownHop(connection) }])}\n${stdin}`;
     const over = await runAsTold({ stdin: told, environment: { ...env, ISTHMUS_COMMAND: command } });
     return { stdout: over.stdout, stderr: over.stderr, exitCode: over.status };
   }
@@ -42,6 +43,12 @@ async function here({ connection, command, stdin, environment }: Run): Promise<O
   }
   const ran = await execa("/bin/sh", ["-c", command], { input: stdin, env, reject: false });
   return { stdout: ran.stdout, stderr: ran.stderr, exitCode: ran.exitCode ?? 255 };
+}
+
+/** A connection of `remote.Command`, in the terms of our client. Without a key, the provider asks the agent. */
+function asKnownHop({ privateKeyPassword, proxy, ...hop }: Run["connection"]): object {
+  const login = hop["privateKey"] === undefined ? { agent: true } : { passphrase: privateKeyPassword };
+  return { ...hop, ...login, ...(isObject(proxy) && { proxy: asKnownHop(proxy) }) };
 }
 
 function note(asked: Run, ended: Pick<Session, "milliseconds" | "exitCode">): void {

@@ -14,7 +14,10 @@ cordoned() {
   yes_or_no [ "$mark" = true ]
 }
 
-refresh() { apt-get -q update >"$RECORD/apt-lists.log" 2>&1 9>&-; }
+MANAGER=apt REFRESH='apt-get update'
+if uses_pacman; then MANAGER=pacman REFRESH=pacman; fi
+
+refresh() { refresh_lists >"$RECORD/packages-lists.log" 2>&1 9>&-; }
 
 # What apt says, as it stands between double quotes: it quotes what mirrors say.
 in_words() { tr -d '\001-\037\177' | sed 's/\\/\\\\/g; s/"/\\"/g'; }
@@ -26,9 +29,9 @@ if [ -z "$refusal" ]; then
   step 'look for updates'
   # Another apt may be at work for a moment. Whether this host votes is another question, and is told all the same.
   if ! retry 60 refresh; then
-    failure="apt-get update could not refresh its lists of packages ($({ grep -E '^[EW]:' "$RECORD/apt-lists.log" || true; } | head -n 1 | in_words))"
-  elif ! packages=$(pending_packages 2>"$RECORD/apt-pending.log" | sort -u | { grep -E '^[A-Za-z0-9.+:~-]+$' || true; } | sed 's/.*/"&"/' | paste -sd, -); then
-    packages='' failure="apt cannot tell what it would upgrade ($({ grep -E '^(E|dpkg)' "$RECORD/apt-pending.log" || true; } | head -n 1 | in_words))"
+    failure="$REFRESH could not refresh its lists of packages ($({ grep -E '^(E|W|error):' "$RECORD/packages-lists.log" || true; } | head -n 1 | in_words))"
+  elif ! packages=$(pending_packages 2>"$RECORD/packages-pending.log" | sort -u | { grep -E '^[A-Za-z0-9.+:~_@-]+$' || true; } | sed 's/.*/"&"/' | paste -sd, -); then
+    packages='' failure="$MANAGER cannot tell what it would upgrade ($({ grep -E '^(E|dpkg|error)' "$RECORD/packages-pending.log" || true; } | head -n 1 | in_words))"
   fi
 fi
 printf '{"refusal": "%s", "failure": "%s", "packages": [%s], "rebootRequired": %s, "bootId": "%s", "bootedAt": %s, "cordonedByUs": %s, "well": %s}\n' \

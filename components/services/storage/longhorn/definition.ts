@@ -99,7 +99,7 @@ function claims({ instance, args, from }: ClaimContext<LonghornArgs>): Claim[] {
 
 function afterwards(context: Context): string[] {
   const { instance, args } = context;
-  const machines = nodesWithVolumes(context).filter(({ host, name }) => host === name);
+  const machines = nodesWithVolumes(context).filter(({ host, name, machine }) => host === name && !machine?.prepared);
   return [
     ...(machines.length === 0
       ? []

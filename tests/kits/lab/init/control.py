@@ -174,6 +174,15 @@ class Control:
             self.do_stop(names, options)
         return reply(err=said)
 
+    def do_mask(self, names, _options):
+        for name in names:
+            link = os.path.join(units.UNIT_DIRS[0], units.full_name(name))
+            if os.path.isfile(link):
+                raise Refused(1, f"Failed to mask unit: File {link} already exists.")
+            if not os.path.islink(link):
+                os.symlink("/dev/null", link)
+        return reply()
+
     def do_is_enabled(self, names, options):
         states = []
         for name in names:

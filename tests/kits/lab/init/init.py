@@ -55,7 +55,7 @@ class Manager:
             for key, _, value in pairs:
                 try:
                     with open("/proc/sys/" + key.strip().replace(".", "/"), "w", encoding="ascii") as setting:
-                        setting.write(value.strip())
+                        setting.write(value.strip() + "\n")
                 except OSError as error:
                     journal.write("init.service", "systemd", 1, f"Couldn't write '{value.strip()}' to '{key.strip()}': {error}")
 
