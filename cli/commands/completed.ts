@@ -1,5 +1,6 @@
 import type { Verb } from "../lib/command/declare.ts";
 import { command as alert } from "./alert.ts";
+import { command as backups } from "./backups.ts";
 import { command as bench } from "./bench.ts";
 import { command as writeCase } from "./case.ts";
 import { command as charts } from "./charts.ts";
@@ -41,6 +42,7 @@ export const completed: readonly Verb[] = [
   dns,
   router,
   snapshot,
+  backups,
   restore,
   updateOs,
   powerCycle,

@@ -45,7 +45,7 @@ export async function secretsInFile(
 export function declaredSite(
   { config, site }: StackAt,
   { model, sites } = fleetOrRefuse(config),
-): Pick<SitePlan, "cluster" | "site" | "services" | "machines"> & Pick<Model, "sources"> {
+): Pick<SitePlan, "cluster" | "site" | "facts" | "services" | "machines"> & Pick<Model, "sources"> {
   const found = sites.find(({ facts }) => facts.name === site);
   if (found !== undefined) return { ...found, sources: model.sources };
   throw new UsageError(`There is no site "${site}"; there are: ${sites.map(({ facts }) => facts.name).join(", ")}.`);

@@ -35,6 +35,19 @@ const siteName: Option<string | undefined> = {
 
 export const site: Option<string> = required(siteName);
 
+export const siteOrApplication: Option<{ readonly site: string; readonly application: string | undefined }> = {
+  takes: "site",
+  summary: "the stack, such as site-a, or one of its applications, such as site-a/immich",
+  completes: "sites",
+  required: true,
+  read: (typed) => {
+    const [name = "", application, ...more] = typed.split("/");
+    const stack = siteName.read?.(name);
+    if (application === "" || more.length > 0) throw new Error("An application is named as SITE/NAME.");
+    return { site: stack, application };
+  },
+};
+
 export const sites: Option<readonly string[]> = { ...several(siteName), summary: "the sites; default: all" };
 
 /** How a command is told beforehand what it would ask. The same for all that ask. */

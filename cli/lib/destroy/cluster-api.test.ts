@@ -25,10 +25,20 @@ const answers: Readonly<Record<string, unknown>> = {
     items: [
       {
         metadata: { name: "main", namespace: "cloudnative-pg" },
-        status: { lastSuccessfulBackup: "2026-11-20T03:00:00Z" },
+        status: { lastSuccessfulBackup: "2026-11-01T03:00:00Z" },
       },
       { metadata: { name: "new", namespace: "shop" }, status: {} },
     ],
+  },
+  "/apis/postgresql.cnpg.io/v1/backups": {
+    items: [
+      { phase: "completed", stoppedAt: "2026-11-20T03:00:00Z" },
+      { phase: "failed", stoppedAt: "2026-11-21T03:00:00Z" },
+    ].map((status) => ({
+      metadata: { name: status.phase, namespace: "cloudnative-pg" },
+      spec: { cluster: { name: "main" } },
+      status,
+    })),
   },
   "/apis/longhorn.io/v1beta2/volumes": {
     items: [

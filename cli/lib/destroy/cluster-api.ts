@@ -67,6 +67,12 @@ export class ClusterApi {
     return this.#ask({ method: "GET", path, accept: metadataOnly });
   }
 
+  /** Adds an object to the list at a path. */
+  async create(path: string, object: object): Promise<void> {
+    const made = await this.#ask({ method: "POST", path, body: object, type: "application/json" });
+    if (made === undefined) throw new Error(`POST ${path}: status 404`);
+  }
+
   /** Deletes the object at a path; undefined where it is not there. */
   async remove(path: string): Promise<unknown> {
     return this.#ask({ method: "DELETE", path });
@@ -101,7 +107,7 @@ export class ClusterApi {
       asked.end(body === undefined ? undefined : JSON.stringify(body));
     });
     if (status === 404) return undefined;
-    if (status !== 200) throw new Error(`${method} ${path}: status ${status}`);
+    if (status < 200 || status > 202) throw new Error(`${method} ${path}: status ${status}`);
     return JSON.parse(text) as unknown;
   }
 }

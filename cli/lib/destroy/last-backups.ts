@@ -7,6 +7,8 @@ export interface LastBackup {
   readonly of: string;
   /** When it was taken, in ISO 8601; absent: never. */
   readonly at?: string;
+  /** Of etcd: the newest snapshot that has left the servers. */
+  readonly uploadedAt?: string;
 }
 
 const metadata = z.object({ name: z.string(), namespace: z.string().default("") });
@@ -14,6 +16,13 @@ const listOf = <T>(item: z.ZodType<T>) => z.object({ items: z.array(item) });
 
 const postgresClusters = listOf(
   z.object({ metadata, status: z.object({ lastSuccessfulBackup: z.string().optional() }).optional() }),
+);
+const postgresBackups = listOf(
+  z.object({
+    metadata,
+    spec: z.object({ cluster: z.object({ name: z.string() }) }),
+    status: z.object({ phase: z.string().optional(), stoppedAt: z.string().optional() }).optional(),
+  }),
 );
 const longhornVolumes = listOf(
   z.object({
@@ -26,26 +35,34 @@ const longhornVolumes = listOf(
 );
 const etcdSnapshots = listOf(
   z.object({
-    spec: z.object({ snapshotName: z.string() }),
+    spec: z.object({ snapshotName: z.string(), s3: z.object({}).optional() }),
     status: z.object({ creationTime: z.string().optional(), readyToUse: z.boolean().optional() }).optional(),
   }),
 );
 
 /** Asks the cluster; throws where it does not answer. What is not installed has no backups to tell of. */
 export async function lastBackups(api: ClusterApi): Promise<readonly LastBackup[]> {
-  const [postgres, longhorn, etcd] = await Promise.all([
+  const [postgres, backups, longhorn, etcd] = await Promise.all([
     api.get("/apis/postgresql.cnpg.io/v1/clusters"),
+    api.get("/apis/postgresql.cnpg.io/v1/backups"),
     api.get("/apis/longhorn.io/v1beta2/volumes"),
     api.get("/apis/k3s.cattle.io/v1/etcdsnapshotfiles"),
   ]);
-  return [...ofEtcd(etcd), ...ofPostgres(postgres), ...ofLonghorn(longhorn)];
+  return [...ofEtcd(etcd), ...ofPostgres(postgres, backups), ...ofLonghorn(longhorn)];
 }
 
-/** https://cloudnative-pg.io/documentation/current/cloudnative-pg.v1/#clusterstatus */
-function ofPostgres(answer: unknown): readonly LastBackup[] {
+/** A Cluster's status leaves out backups made by plugins, as ours are: https://github.com/cloudnative-pg/cloudnative-pg/pull/7984 */
+function ofPostgres(answer: unknown, backups: unknown): readonly LastBackup[] {
   if (answer === undefined) return [];
+  const completed = postgresBackups
+    .parse(backups ?? { items: [] })
+    .items.filter(({ status }) => status?.phase === "completed");
   return postgresClusters.parse(answer).items.map((one) => {
-    const at = one.status?.lastSuccessfulBackup;
+    const own = completed.filter(
+      (backup) =>
+        backup.metadata.namespace === one.metadata.namespace && backup.spec.cluster.name === one.metadata.name,
+    );
+    const at = newest([one.status?.lastSuccessfulBackup, ...own.map(({ status }) => status?.stoppedAt)]);
     return { namespace: one.metadata.namespace, of: `PostgreSQL ${one.metadata.name}`, ...dated(at) };
   });
 }
@@ -62,10 +79,13 @@ function ofLonghorn(answer: unknown): readonly LastBackup[] {
 /** https://docs.k3s.io/cli/etcd-snapshot#etcdsnapshotfile-custom-resources */
 function ofEtcd(answer: unknown): readonly LastBackup[] {
   if (answer === undefined) return [];
-  const taken = etcdSnapshots
-    .parse(answer)
-    .items.flatMap(({ status }) => (status?.readyToUse === true && status.creationTime ? [status.creationTime] : []));
-  return [{ namespace: "", of: "etcd", ...dated(taken.sort().at(-1)) }];
+  const ready = etcdSnapshots.parse(answer).items.filter(({ status }) => status?.readyToUse === true);
+  const [at, uploadedAt] = [ready, ready.filter(({ spec }) => spec.s3 !== undefined)].map((some) =>
+    newest(some.map(({ status }) => status?.creationTime)),
+  );
+  return [{ namespace: "", of: "etcd", ...dated(at), ...(uploadedAt === undefined ? {} : { uploadedAt }) }];
 }
 
 const dated = (at: string | undefined): { at?: string } => (at === undefined || at === "" ? {} : { at });
+
+const newest = (times: readonly (string | undefined)[]): string | undefined => times.filter(Boolean).sort().at(-1);

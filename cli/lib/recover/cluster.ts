@@ -52,7 +52,7 @@ export async function lookAt(api: ClusterApi, state: Checkpoint): Promise<Looked
   }
 }
 
-function kubeconfigIn(state: Checkpoint): string | undefined {
+export function kubeconfigIn(state: Checkpoint): string | undefined {
   const providers = resourcesOf(state).filter(({ type }) => type === "pulumi:providers:kubernetes");
   const [kubeconfig] = providers.flatMap(({ inputs = {} }) => revealedThroughout(inputs["kubeconfig"]) ?? []);
   return typeof kubeconfig === "string" && kubeconfig.includes("clusters:") ? kubeconfig : undefined;

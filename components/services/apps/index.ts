@@ -1,6 +1,8 @@
-export { backupDashboards } from "./backup/alerts.ts";
-export { backupNames } from "./backup/request.ts";
 export { app } from "./app/definition.ts";
+export { backupDashboards } from "./backup/alerts.ts";
+export { statedBackup } from "./backup/index.ts";
+export { backupNames } from "./backup/request.ts";
+export { rpoSeconds, type ResticSettings } from "./backup/schema.ts";
 export { beszel } from "./beszel/definition.ts";
 export { filebrowser } from "./filebrowser/definition.ts";
 export { homeAssistant } from "./home-assistant/definition.ts";

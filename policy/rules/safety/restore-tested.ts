@@ -9,7 +9,7 @@ export const restoreTested = defineRule({
   summary: "Something restores backups by schedule, to see that they can be: one that nobody ever read may be empty.",
   severity: "medium",
   enforcement: "advisory",
-  fix: "Schedule a job that restores the newest backup beside the data and looks at it, and state it as `restoredEvery` in `services.NAME.backup`; until then, restore one by hand.",
+  fix: "Use `backup.restic`, which tests itself, or schedule a job that restores the newest backup beside the data and looks at it, and state it as `restoredEvery` in `services.NAME.backup`; until then, restore one by hand.",
   docs: "https://sre.google/sre-book/data-integrity/",
   scope: "stack",
   applies: (resource) => resource.type === siteType,

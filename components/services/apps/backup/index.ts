@@ -5,6 +5,7 @@ import {
   opaqueSecret,
   secret,
   type Backup,
+  type BackupStoreOffer,
   type HookPod,
   type ObjectPlan,
 } from "@isthmus/core";
@@ -35,7 +36,7 @@ export function resticBackup(context: BackupContext, request: BackupRequest) {
       : { after: idsOf(local), doesNotWait: "its first start waits for the site that has its backups" };
   return {
     /** For `stores.backup` of the footprint. */
-    stated: statedBackup(context, request.settings),
+    stated: statedBackup(app.needs.get("backupStore"), request.settings),
     hooks: jobs.map(({ manifest }): HookPod => ({
       name: manifest.metadata.name,
       controller: "CronJob",
@@ -50,8 +51,8 @@ export function resticBackup(context: BackupContext, request: BackupRequest) {
   };
 }
 
-export function statedBackup({ needs }: BackupContext, { schedule, keep, test }: ResticSettings): Backup {
-  const { place, at } = needs.get("backupStore");
+/** The backup as footprints state it. */
+export function statedBackup({ place, at }: BackupStoreOffer, { schedule, keep, test }: ResticSettings): Backup {
   const keeps = Object.entries(keep).flatMap(([unit, count]) => (count === 0 ? [] : [`${count} ${unit}`]));
   return {
     by: "restic",

@@ -14,7 +14,7 @@ export function backupOfVolume(context: OwnContext, name: string): Backup | unde
   const { backup } = context.args;
   if (backup === undefined || !("restic" in backup)) return backup;
   const none = backup.except[name];
-  return none === undefined ? statedBackup(context, backup.restic) : { none };
+  return none === undefined ? statedBackup(context.needs.get("backupStore"), backup.restic) : { none };
 }
 
 const listAt = (value: unknown, path: string) => (getAt(value, path) ?? []) as readonly unknown[];

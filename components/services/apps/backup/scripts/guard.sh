@@ -5,7 +5,7 @@
 . /isthmus/scripts/parts.sh
 
 prepare() { # PART
-  local mark snapshot
+  local mark snapshot indexes complete
   mark=$(mark_of "$1")
   if is_ready "$mark"; then return; fi
   if [ "$mark" = none ] && ! is_empty "$1"; then
@@ -23,6 +23,10 @@ prepare() { # PART
   if [ -n "$snapshot" ]; then
     restore_part "$1" "$snapshot"
   else
+    indexes=$(restic list index --no-lock)
+    complete=$(chosen_snapshot)
+    [ -z "$indexes" ] || [ -n "$complete" ] ||
+      fail "The repository of $APP has data but no complete backup, so $1 does not start empty: see docs/guide/backups.md."
     echo "$1 has no backup yet and starts empty."
     set_mark "$1" "$(new_mark)"
   fi

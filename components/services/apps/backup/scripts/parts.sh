@@ -19,7 +19,8 @@ mark_of() {
   if ! is_volume "$1"; then
     cut -d ' ' -f 1 "$work/found/$1"
   elif [ -e "$volumes/$1/$own/mark" ]; then
-    cat "$volumes/$1/$own/mark"
+    # The application can write here, so anything else counts as no mark.
+    awk '/^(restoring-)?[0-9a-f]+$/ { mark = $0 } END { print (mark == "" ? "none" : mark) }' "$volumes/$1/$own/mark"
   else
     echo none
   fi
@@ -37,8 +38,8 @@ measure() {
 is_empty() {
   local found
   if is_volume "$1"; then
-    found=$(files_of "$1" -print -quit) || fail "The volume $1 cannot be read as user $(id -u)."
-    [ -z "$found" ]
+    found=$(files_of "$1" -print | wc -l) || fail "The volume $1 cannot be read as user $(id -u)."
+    [ "$found" = 0 ]
   else
     [ "$(cut -d ' ' -f 2 "$work/found/$1")" = 0 ]
   fi

@@ -32,7 +32,7 @@ open_or_create_repository() {
   echo '[]' >"$work/snapshots"
 }
 
-snapshots() { jq -r "def tagged(tag): map(select(any(.tags[]; startswith(tag)))); $1" "$work/snapshots"; }
+snapshots() { jq -r "def tagged(tag): map(select(any(.tags[]; test(\"^(\" + tag + \")\")))); $1" "$work/snapshots"; }
 newest_with() { snapshots "tagged(\"complete\") | tagged(\"part:$1:\") | last | .id // empty"; }
 field_of() { snapshots ".[] | select(.id == \"$1\") | $2"; }
 recorded() { field_of "$1" ".tags[] | select(startswith(\"part:$2:\")) | split(\":\") | {mark: .[2], count: .[3], size: .[4]} | .$3"; }
@@ -40,7 +40,7 @@ recorded() { field_of "$1" ".tags[] | select(startswith(\"part:$2:\")) | split(\
 # The snapshot that SNAPSHOT names, or the newest backup that began no later than AT (seconds since 1970).
 chosen_snapshot() {
   if [ -n "${SNAPSHOT:-}" ]; then
-    snapshots "tagged(\"complete\", \"held\") | map(select(.id, .original // \"\" | startswith(\"$SNAPSHOT\"))) | last | .id // empty"
+    snapshots "tagged(\"complete|held\") | map(select(.id, .original // \"\" | startswith(\"$SNAPSHOT\"))) | last | .id // empty"
   else
     snapshots "tagged(\"complete\") | map(select(.seconds <= ${AT:-infinite})) | last | .id // empty"
   fi

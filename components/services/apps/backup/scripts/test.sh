@@ -8,7 +8,7 @@
 open_repository || fail "The store has no backups of $APP."
 snapshot=$(chosen_snapshot)
 [ -n "$snapshot" ] ||
-  fail "$APP has no such backup. It has: $(snapshots 'tagged("complete", "held")[-40:] | map("\(.short_id) \(.seconds | todate)") | join(", ") | sub("^$"; "none")')"
+  fail "$APP has no such backup. It has: $(snapshots 'tagged("complete|held")[-40:] | map("\(.short_id) \(.seconds | todate)") | join(", ") | sub("^$"; "none")')"
 
 if [ -z "${SNAPSHOT:-}${AT:-}" ]; then
   age=$(($(date +%s) - $(field_of "$snapshot" .seconds)))
@@ -28,7 +28,7 @@ if [ -s "$work/expected" ]; then
   cut -c 67- "$work/expected" | sed 's/[][*?]/\\&/g' >"$work/patterns"
   set --
   while IFS= read -r pattern; do set -- "$@" --include "/$pattern"; done <"$work/patterns"
-  restic restore --quiet --no-lock "$snapshot" --target "$work/scratch" --include-xattr none "$@" ||
+  restic restore --quiet --no-lock "$snapshot" --target "$work/scratch" --include-xattr none "$@" >/dev/null ||
     fail "The backup of $APP cannot be restored."
   chmod -R u+rwX "$work/scratch"
   (cd "$work/scratch" && sha256sum -c "$work/expected" | sed '/: OK$/d' >&2) ||

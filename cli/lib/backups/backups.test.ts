@@ -1,0 +1,62 @@
+import assert from "node:assert/strict";
+import { images } from "@isthmus/apps/pins";
+import { images as servers } from "@isthmus/data/pins";
+import { declaredSite } from "../cluster/deployed.ts";
+import { plain } from "../terminal/style.ts";
+import { describeBackups, problemsOf } from "./report.ts";
+import { storedAt } from "./stored.ts";
+import { readTime } from "./time.ts";
+
+const storedIn = (config: string, site: string) => storedAt(declaredSite({ config, site }));
+
+describe("what a site stores", function () {
+  this.timeout(60_000);
+  const now = new Date("2026-12-02T12:00:00Z");
+
+  it("includes claimed databases and what has no backup, and is judged by its RPO", () => {
+    const stored = storedIn("config/fixtures/valid/backed-up-application", "home");
+    assert.deepEqual(
+      stored.map((one) => [one.what, one.copies, one.offSite, problemsOf(one, now).length]),
+      [
+        ["etcd", 1, false, 1],
+        ["the volume library", 2, true, 0],
+        ["the volume thumbnails", 1, false, 0],
+        ["the database photos", 2, true, 0],
+        ["the database visits", 2, true, 0],
+      ],
+    );
+    const told = (at: string) =>
+      describeBackups(
+        stored.slice(1, 2).map((one) => ({ ...one, last: { at, bytes: 2 ** 31 } })),
+        now,
+        plain,
+      );
+    assert.match(told("2026-12-01T06:00:00Z"), /30 h ago \(RPO 30 h\), 2 GiB[^]*survives the loss of the site$/);
+    assert.match(told("2026-12-01T05:59:00Z"), /PROBLEM +the last good backup is older than 30 h/);
+    assert.match(told("2027-12-01T06:00:00Z"), /PROBLEM .*in the future/);
+  });
+
+  it("is looked up where each tool records its backups, and is lost with a NAS in the same rack", () => {
+    const stored = storedIn("examples/ha-pi-proxmox", "home").filter(
+      ({ backup }) => "to" in backup && backup.to === "TrueNAS in the rack",
+    );
+    const witnessOf = (name: string) => stored.find(({ service }) => service === name)?.witness?.kind;
+    assert.deepEqual(["vault", "cloudnative-pg"].map(witnessOf), ["job", "postgres"]);
+    assert.deepEqual(
+      stored.filter(({ witness, offSite }) => witness === undefined || offSite !== false),
+      [],
+    );
+  });
+
+  it("is dumped by the programs of the servers' own versions", () => {
+    assert.deepEqual([images.postgresql, images.mariadb], [servers.postgresql, servers.mariadb]);
+  });
+});
+
+describe("the time to restore to", () => {
+  it("is the end of a day, or a time with its zone", () => {
+    assert.deepEqual(["1970-01-01", "1970-01-01T02:00+01:00"].map(readTime), [86_399, 3600]);
+    for (const typed of ["yesterday", "2026-02-30", "2026-13-01", "2026-11-30T14:00", "2026-11-30T25:00Z"])
+      assert.throws(() => readTime(typed), /It has to be a day/, typed);
+  });
+});

@@ -1,0 +1,65 @@
+import { formatMebibytes, formatSeconds, toSeconds } from "@isthmus/core";
+import { table } from "../terminal/layout.ts";
+import type { Style } from "../terminal/style.ts";
+import type { Observed, Runs } from "./observed.ts";
+
+const ageOf = (at: string, now: Date): number => (now.getTime() - Date.parse(at)) / 1000;
+
+/** What needs attention. A missing backup only does if nobody decided so. */
+export function problemsOf({ backup, last, test, rpoSeconds = Infinity }: Observed, now: Date): readonly string[] {
+  if ("none" in backup) return backup.lacking === true ? ["nobody decided that this may be lost"] : [];
+  const judge = (what: string, runs: Runs | undefined, limit: number): string[] => {
+    if (runs === undefined) return [];
+    const failed =
+      runs.failure === undefined ? [] : [`the latest ${what} failed: ${runs.failure.split("\n").at(-1) ?? ""}`];
+    if (runs.at === undefined) return [`no ${what} has succeeded yet`, ...failed];
+    const age = ageOf(runs.at, now);
+    if (age < -300) return [`the last ${what} is dated in the future: check the clocks`, ...failed];
+    return age > limit ? [`the last good ${what} is older than ${formatSeconds(limit)}`, ...failed] : failed;
+  };
+  return [
+    ...judge("backup", last, rpoSeconds),
+    ...judge("restore test", test, toSeconds(backup.restoredEvery ?? "1d") + toSeconds("6h")),
+  ];
+}
+
+function survival({ copies, offSite }: Pick<Observed, "copies" | "offSite">): string {
+  if (offSite === undefined) return `${copies} copies; the stack files do not say whether one is off site`;
+  if (!offSite) return `not met: ${copies} copies, all lost with the site`;
+  return `${copies >= 3 ? "met" : "one copy short"}: ${copies} copies, survives the loss of the site`;
+}
+
+function factsOf(one: Observed, now: Date): readonly (readonly string[])[] {
+  const { backup, last, test, rpoSeconds = 0 } = one;
+  if ("none" in backup) return [["no backup", backup.none]];
+  const ago = (runs: Runs | undefined): string => {
+    if (runs === undefined) return "not known";
+    return runs.at === undefined ? "never" : `${formatSeconds(ageOf(runs.at, now))} ago`;
+  };
+  const size = last?.bytes === undefined ? "" : `, ${formatMebibytes(last.bytes / 2 ** 20)} for the whole application`;
+  return [
+    [
+      "backup",
+      `${backup.by}, every ${backup.every}, to ${backup.to}${backup.keeps === undefined ? "" : `; keeps ${backup.keeps}`}`,
+    ],
+    ["last good", `${ago(last)} (RPO ${formatSeconds(rpoSeconds)})${size}`],
+    [
+      "restore test",
+      backup.restoredEvery === undefined ? "none" : `every ${backup.restoredEvery}; last passed: ${ago(test)}`,
+    ],
+    ["3-2-1", survival(one)],
+  ];
+}
+
+/** One paragraph for each thing stored; those of a service that share all facts share a paragraph. */
+export function describeBackups(all: readonly Observed[], now: Date, style: Style): string {
+  const paragraphs = new Map<string, { service: string; what: string[]; lines: string[] }>();
+  for (const one of all) {
+    const lines = table([...factsOf(one, now), ...problemsOf(one, now).map((problem) => ["PROBLEM", problem])], style);
+    const key = JSON.stringify([one.service, lines]);
+    paragraphs.set(key, { service: one.service, what: [...(paragraphs.get(key)?.what ?? []), one.what], lines });
+  }
+  return [...paragraphs.values()]
+    .map(({ service, what, lines }) => [`${style.ink.bold(service)}: ${what.join(", ")}`, ...lines].join("\n"))
+    .join("\n\n");
+}
