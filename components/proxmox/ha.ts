@@ -1,4 +1,5 @@
 /** Proxmox HA by rules: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html#ha_manager_rules */
+import { isDeepStrictEqual } from "node:util";
 import { below, unique, type Finding } from "@isthmus/core";
 import type { HaPlan, SiteVms, VmNode } from "./plan-types.ts";
 import { defineRule } from "./rules.ts";
@@ -53,5 +54,9 @@ function obstacleOf({ role, host, vm }: VmNode, { hypervisors }: ProxmoxSettings
   if (usb.length + pci.length > 0) return `it has devices of ${host}`;
   if (failoverTo.every((other) => other === host)) return `${host} is its own host`;
   const outside = [host, ...failoverTo].find((one) => hypervisors[one]?.api !== undefined);
-  return outside === undefined ? undefined : `${outside} is outside the Proxmox cluster`;
+  if (outside !== undefined) return `${outside} is outside the Proxmox cluster`;
+  // The VM keeps the names of its bridges, which may lead to other networks there.
+  const bridgesOf = (one: string) => hypervisors[one]?.bridges ?? {};
+  const other = failoverTo.find((one) => !isDeepStrictEqual(bridgesOf(one), bridgesOf(host)));
+  return other === undefined ? undefined : `${other} and ${host} have different names for their bridges`;
 }

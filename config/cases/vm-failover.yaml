@@ -57,3 +57,18 @@ ha-off:
     value: agent-1
     problem: 'agent-1 cannot fail over: Proxmox HA is off'
     fix: set `proxmox.highAvailability` to `true`
+
+other-bridges:
+  base: proxmox-cluster
+  edit:
+  - file: Pulumi.rack.yaml
+    replace: '[pve-2]'
+    with: '[pve-3]'
+  expected:
+  - rule: vm-failover
+    file: Pulumi.rack.yaml
+    line: 39
+    path: nodes.agent-1.vm.failoverTo
+    value: pve-3
+    problem: 'agent-1 cannot fail over: pve-3 and pve-1 have different names for their bridges'
+    fix: remove `failoverTo`

@@ -18,7 +18,7 @@ export interface Manner {
 
 /** Does the work node by node. A failure ends it before the next node. Every cause is a `UserError`. */
 export async function maintain(access: ClusterAccess, order: MaintenanceOrder, manner: Manner): Promise<void> {
-  const { around = (_step, run) => run() } = manner;
+  const around = manner.around ?? ((_step: Step, run: () => Promise<void>) => run());
   await workThrough(order, async ({ node, steps, refused }: NodeWork) => {
     if (refused !== undefined) throw new UserError(`${node} is left as it is: ${refused}.`);
     for (const step of steps) await around(step, () => doStep(access, step, manner));
