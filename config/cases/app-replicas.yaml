@@ -11,7 +11,7 @@ one-volume:
     path: services.broker.replicas
     value: '"data"'
     problem: broker runs several pods, and only one can have the volume "data"
-    fix: remove `services.broker.replicas`, or make the volume `shared` or `perReplica`
+    fix: remove `services.broker.replicas`, or give each pod its own with `services.broker.volumes.data.perReplica`
 
 one-device:
   base: apps

@@ -127,7 +127,7 @@ budgets:
   from: [pis: services.immich.placement]
 migration:
   says: services move from Docker one by one, Beszel first and Home Assistant last
-  waits-for: a command that brings data of a running container in
+  waits-for: a way to prove a command in this table; `import compose` writes that runbook from compose.yaml
 pod-security:
   says: "no root, a read-only file system and limits"
   shows: >-

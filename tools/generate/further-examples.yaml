@@ -168,6 +168,19 @@ services:
       authorization: https://auth.example.com/realms/home/protocol/openid-connect/auth
       token: https://auth.example.com/realms/home/protocol/openid-connect/token
       userInfo: https://auth.example.com/realms/home/protocol/openid-connect/userinfo
+  app:
+    backup: &restic { restic: { password: backupPassword } }
+    claims: &claims
+      files: { objectStore: { bucket: wiki } }
+      pages: { postgres: { database: wiki } }
+      visits: { mysql: { database: visits } }
+      login: { identity: { redirectUris: ["https://wiki.example.com/callback"] } }
+  laravel: { backup: *restic, claims: *claims }
+  beszel: { backup: *restic }
+  filebrowser: { backup: *restic }
+  home-assistant: { backup: *restic }
+  immich: { backup: *restic }
+  nginx-proxy-manager: { backup: *restic }
   photos:
     service: own
     backup: { by: restic, to: Backblaze B2, every: 7d }

@@ -25,13 +25,6 @@ const elsewhere: readonly StatedDigest[] = [
     },
   },
   {
-    digest: "bcf63357191b76a916ae5eb93464d65c07511da41e3bf7a8416db519b40b1c23",
-    of: "ghcr.io/immich-app/postgres:14-vectorchord0.4.3-pgvectors0.2.0, the database of an example",
-    source:
-      "https://github.com/immich-app/immich/blob/a2214bc36506bab21d6a91daf761986e766406d9/docker/docker-compose.yml",
-    compared: { on: "2026-12-24", how: "with the compose file of the publisher, which pins the same for this tag" },
-  },
-  {
     digest: "3d3c42e5aac5ba805825da76410c181273ba90b1",
     of: "actions/checkout v7.0.1",
     source: "https://github.com/actions/checkout/releases/tag/v7.0.1",

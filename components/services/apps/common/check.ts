@@ -49,7 +49,10 @@ function tooMany(app: App, process: Process): Finding[] {
   const { device, replicas } = process;
   return [
     ...exclusiveVolumes(app, process).map(([name]) =>
-      finding(`the volume ${quote(name)}`, ", or make the volume `shared` or `perReplica`"),
+      finding(
+        `the volume ${quote(name)}`,
+        `, or give each pod its own with ${keyText(below(app.from, "volumes", name, "perReplica"))}`,
+      ),
     ),
     ...(device === undefined || replicas === "perNode" ? [] : [finding(`the device ${quote(device.path)}`, "")]),
   ];

@@ -38,16 +38,18 @@ export const claimShape = (only?: readonly string[]) =>
 
 const backup = z.union([
   z.strictObject({
-    by: z.string().min(1).describe("What makes the backups, for reports. Excludes none."),
-    to: z.string().min(1).describe("Where they are, for reports."),
-    every: shapes.duration.describe("The longest time between two."),
+    by: z.string().min(1).describe("What makes the backups, such as borg, for reports. Excludes none."),
+    to: z.string().min(1).describe("Where they are, such as the NAS, for reports."),
+    every: shapes.duration.describe("The longest time between two, such as 1d."),
     restoredEvery: shapes.duration
       .optional()
       .describe(
         "How often something restores one by itself, to see that it can be, for reports. Default: nothing does.",
       ),
   }),
-  z.strictObject({ none: z.string().min(1).describe("Why nothing backs up its volumes, for reports.") }),
+  z.strictObject({
+    none: z.string().min(1).describe("Why nothing backs up its volumes, for reports, such as `only a cache`."),
+  }),
   z.strictObject({
     restic: resticShape,
     except: z
