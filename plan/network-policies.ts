@@ -80,11 +80,13 @@ interface Around {
 }
 
 /** None where all who could call are capabilities that nobody is at the other side of. */
-function ruleOf({ port, protocol = "TCP", from }: Admission, around: Around): object[] {
+function ruleOf({ port, protocol = "TCP", from, labelled }: Admission, around: Around): object[] {
   const ports = port === undefined ? {} : { ports: [{ protocol, port }] };
   if (from.some((caller) => caller === "anybody" || (isOfNodes(caller) && around.site.kubernetes.cni === "other")))
     return [ports];
-  const peers = from.flatMap((caller) => peersOf(caller, around));
+  const peers = from
+    .flatMap((caller) => peersOf(caller, around))
+    .map((peer) => (labelled === undefined ? peer : { ...peer, podSelector: { matchLabels: labelled } }));
   // An empty list of peers would let everybody in.
   return peers.length === 0 ? [] : [{ ...ports, from: peers }];
 }

@@ -40,6 +40,9 @@ export function siteFacts(site: SiteModel, model: Model): SiteFacts {
       .filter(({ name }) => name !== site.name)
       .map(({ name, nodes }) => ({ name, domain: domainOf(name), nodes: nodesOnOverlay(nodes) })),
     alerts,
+    scrapes: site.services.flatMap(({ service, instance, namespace }) =>
+      service.scrape === undefined ? [] : [{ instance, namespace, ...service.scrape({ instance, namespace }) }],
+    ),
     dashboards: [
       ...unique(site.services.flatMap(({ service }) => service.dashboard ?? [])),
       ...backupDashboards(alerts),

@@ -1,5 +1,5 @@
 export * from "./addresses.ts";
-export type * from "./alert.ts";
+export * from "./alert.ts";
 export * from "./amount.ts";
 export * from "./backup.ts";
 export * from "./capabilities/index.ts";

@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import type { Alert } from "./alert.ts";
+import type { Scrape } from "./scrape.ts";
 import type { Dashboard } from "./dashboard.ts";
 import type { Backup } from "./backup.ts";
 import type { BackupStoreOffer } from "./capabilities/backup-store.ts";
@@ -154,6 +155,7 @@ export interface SiteFacts {
   readonly peers: readonly PeerFacts[];
   /** What its services want a person to be told of. */
   readonly alerts: readonly Alert[];
+  readonly scrapes: readonly (Scrape & { readonly instance: string; readonly namespace: string })[];
   /** What people may look at of its services. */
   readonly dashboards: readonly Dashboard[];
   /** Of its services, those that k3s runs, too. */
@@ -275,6 +277,7 @@ export interface Service<Args = unknown> {
   privileges?(context: ServiceContext<Args>): Privileges;
   /** What a person is told of it where somebody measures: rules over what the site is measured by. Default: nothing. */
   alerts?(context: Pick<ClaimContext<Args>, "instance" | "namespace" | "args">): readonly Alert[];
+  scrape?(context: Pick<ClaimContext<Args>, "instance" | "namespace">): Scrape;
   /** What people may look at of it where somebody measures, of all its instances. Absent: nothing. */
   readonly dashboard?: Dashboard;
   /** What is known of its charts beyond what they render. Default: nothing. */

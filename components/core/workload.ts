@@ -108,6 +108,8 @@ export interface Admission {
   /** Of the port. Default: TCP. */
   readonly protocol?: "TCP" | "UDP" | undefined;
   readonly from: readonly Caller[];
+  /** Where `from` names capabilities: only their pods with these labels. Default: every pod of their namespaces. */
+  readonly labelled?: Readonly<Record<string, string>> | undefined;
 }
 
 /** A workload at another site, of which this one is a copy: what is written there arrives here later. */

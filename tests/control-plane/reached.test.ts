@@ -98,7 +98,7 @@ describe("pods of a site are reached by who is in the table, and by nobody else"
         const allowed = expected[`${to.name} ${port}`] ?? [];
         const own = from.pod !== undefined && from.pod.namespace === to.pod?.namespace;
         const who = from.pod?.namespace ?? from.name;
-        const may = own || allowed.includes("everybody") || allowed.includes(who);
+        const may = own || allowed.includes("everybody") || allowed.includes(who) || allowed.includes(from.name);
         return may === said[index] ? [] : [`${from.name} ${may ? "does not reach" : "reaches"} ${to.name} ${port}`];
       });
       assert.deepEqual(wrong, []);

@@ -1,4 +1,4 @@
-/** Who may connect: everybody, processes of nodes (the API server is one), or pods of a namespace. */
+/** Who may connect: everybody, processes of nodes (the API server is one), pods of a namespace, or `namespace/pods`. */
 export type Allowed = readonly ("everybody" | "nodes" | (string & {}))[];
 
 /**
@@ -15,6 +15,8 @@ const everywhere: Readonly<Record<string, Allowed>> = {
   "cert-manager/cert-manager-cainjector 9402": ["monitoring"],
   // https://longhorn.io/docs/1.12.1/references/networking: the webhook, and volumes that nodes mount by NFS
   "longhorn/longhorn-manager 9502": ["nodes"],
+  // Its metrics, beside an API without a login: not for Grafana.
+  "longhorn/longhorn-manager 9500": ["monitoring/monitoring-prometheus"],
   "longhorn/share-manager 2049": ["nodes"],
   // https://cloudnative-pg.io/documentation/1.30/networking: the webhook; `kubectl cnpg status` by way of the API server
   "cloudnative-pg/cloudnative-pg 9443": ["nodes"],

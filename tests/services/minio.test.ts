@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { connect } from "node:tls";
 import { listAt, mapAt, type Json } from "../../cli/lib/charts/kubernetes.ts";
+import { alerts } from "../../components/services/data/minio/alerts.ts";
+import { dashboard } from "../../components/services/data/minio/dashboard.ts";
+import { alertsFire, type Series } from "../kits/alerts/promtool.ts";
 import { inOrder } from "../kits/in-order.ts";
 import { until } from "../kits/lab/command.ts";
 import { afterwards } from "./afterwards.ts";
@@ -185,6 +188,23 @@ describe("MinIO, the real one, as its chart starts it", function () {
       (await ask({ method: "GET", path: "/backups/one", account: { name: "root", secret: "wrong" } })).status,
       403,
     );
+  });
+
+  /** What a server answers where Prometheus is told to ask, without a key, as if it had said so for an hour. */
+  async function scraped(): Promise<Series> {
+    const [told] = listAt(objectOf(site, "PodMonitor", "minio"), "spec", "podMetricsEndpoints");
+    const { text } = await askS3({ method: "GET", path: String(told?.["path"]) }, store.server(2));
+    return Object.fromEntries(
+      [...text.matchAll(/^(minio_cluster_\S+) (\S+)$/gm)].map(([, name = "", value]) => [name, `${Number(value)}x60`]),
+    );
+  }
+
+  it("has every metric that its alerts and its dashboard name, and no drive offline", async () => {
+    const series = await scraped();
+    const given = Object.keys(series).map((name) => name.split("{")[0]);
+    for (const [name] of JSON.stringify([alerts, dashboard]).matchAll(/minio_\w+/g))
+      assert.ok(given.includes(name), name);
+    alertsFire({ rules: alerts }, series, [{ alert: "ObjectStoreDriveOffline", at: "30m", labels: [] }]);
   });
 
   it("goes on without one server, reading and writing, as its footprint states", async () => {

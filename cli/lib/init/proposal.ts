@@ -2,7 +2,7 @@ import type { Finding } from "@isthmus/core";
 import { parseDocument } from "yaml";
 
 /** A value for a site's file that comes from another tool's settings. */
-export interface Setting {
+interface Setting {
   /** What the other tool calls it. */
   readonly from: string;
   /** Its key below `isthmus:site`. */

@@ -46,6 +46,7 @@ export function siteFacts(changes: Partial<SiteFacts> = {}): SiteFacts {
       { name: "site-b", domain: "site-b.home.arpa", nodes: [{ name: "k3s-b-server-1", address: "10.147.17.111" }] },
     ],
     alerts: [],
+    scrapes: [],
     dashboards: [],
     namespaces: ["kube-system", "vault"],
     ...changes,

@@ -127,7 +127,10 @@ function byIngresses({ plan: { services } }: RenderedSite, around: Around): Call
 function byPrometheus({ release, facts }: Owned, site: RenderedSite, around: Around): Call[] {
   const callers = site.plan.services
     .filter(({ offers }) => "metrics" in offers)
-    .map(({ namespace }) => podOf(namespace));
+    .map(({ namespace }): Caller => {
+      const own = around.pods.find((one) => one.namespace === namespace && one.name.endsWith("-prometheus"));
+      return own === undefined ? podOf(namespace) : { pod: own };
+    });
   const call =
     (at: string) =>
     (called: Called): Call => ({ release, at, who: "Prometheus", callers, called });

@@ -18,6 +18,8 @@ import {
   type Workload,
 } from "@isthmus/core";
 import { defaultRegion } from "../backup-bucket.ts";
+import { alerts } from "./alerts.ts";
+import { dashboard } from "./dashboard.ts";
 import { accountFor, accountsOf, accountSecrets, ownersOf } from "./accounts.ts";
 import { checkBucketNames } from "./bucket-names.ts";
 import { isShared } from "./buckets.ts";
@@ -82,6 +84,14 @@ export const minio = defineService<MinioArgs>({
       const { bucket } = claim.ask;
       return { ...offered(context), bucket, accessKey: name, secretKey: generated(secret, "password") };
     },
+  }),
+  alerts: () => alerts,
+  dashboard,
+  scrape: (context) => ({
+    pods: { app: "minio", release: context.instance },
+    port,
+    path: "/minio/v2/metrics/cluster",
+    serverName: fullName(storeService(context)),
   }),
   footprint,
   generates: (context) =>

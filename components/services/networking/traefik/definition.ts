@@ -1,4 +1,5 @@
 import { defineService, unique, type StatedPermissions } from "@isthmus/core";
+import { alerts } from "./alerts.ts";
 import { solverPolicies } from "./challenges.ts";
 import { chartNotes } from "./chart-notes.ts";
 import { check } from "./checks.ts";
@@ -23,6 +24,7 @@ export const traefik = defineService<TraefikArgs>({
   check,
   offers,
   grants,
+  alerts: () => alerts,
   footprint: (context) => ({ workloads: [proxy(context), ...connectors(context)], podSecurity: "restricted" }),
   privileges: (context) => ({ permissions: permissions(context) }),
   dashboard,

@@ -1,5 +1,6 @@
 import { defineService, taintsOf, type ServiceContext, type Workload } from "@isthmus/core";
 import { z } from "zod";
+import { alerts } from "./alerts.ts";
 import { chartNotes } from "./chart-notes.ts";
 import { alloyRelease, port } from "./release.ts";
 
@@ -14,6 +15,7 @@ export const alloy = defineService<Args>({
   schema,
   requires: () => ["logs"],
   provides: [],
+  alerts: () => alerts,
   footprint: (context) => ({ workloads: [collector(context)], podSecurity: "privileged" }),
   privileges: () => ({
     hostAccess: [

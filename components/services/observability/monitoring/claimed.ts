@@ -16,25 +16,38 @@ const after = ({ instance }: MonitoringContext) => [`release/${monitoringNames(i
 function monitors(context: MonitoringContext, { id, ask, by, from }: Claim): ObjectPlan[] {
   return ask.targets.map(({ pods, port, path, asks }, index) => {
     const name = ask.targets.length === 1 ? id : `${id}-${index + 1}`;
-    return {
-      id: `monitor-${name}`,
-      from,
-      after: after(context),
-      manifest: {
-        apiVersion: "monitoring.coreos.com/v1",
-        kind: "PodMonitor",
-        metadata: { name, namespace: context.namespace },
-        spec: {
-          namespaceSelector: { matchNames: [by.namespace] },
-          selector: { matchLabels: pods },
-          podMetricsEndpoints: asks?.map((one) => ({ portNumber: port, path, ...asked(one) })) ?? [
-            { portNumber: port, path },
-          ],
-        },
-      },
-    };
+    const endpoint = { portNumber: port, path };
+    const endpoints = asks?.map((one) => ({ ...endpoint, ...asked(one) })) ?? [endpoint];
+    return podMonitor(context, { name, from, namespace: by.namespace, pods, endpoints });
   });
 }
+
+interface Monitored extends Pick<Claim, "from"> {
+  readonly name: string;
+  /** Of the pods. */
+  readonly namespace: string;
+  readonly pods: Readonly<Record<string, string>>;
+  readonly endpoints: readonly object[];
+}
+
+export const podMonitor = (
+  context: MonitoringContext,
+  { name, from, namespace, pods, endpoints }: Monitored,
+): ObjectPlan => ({
+  id: `monitor-${name}`,
+  from,
+  after: after(context),
+  manifest: {
+    apiVersion: "monitoring.coreos.com/v1",
+    kind: "PodMonitor",
+    metadata: { name, namespace: context.namespace },
+    spec: {
+      namespaceSelector: { matchNames: [namespace] },
+      selector: { matchLabels: pods },
+      podMetricsEndpoints: endpoints,
+    },
+  },
+});
 
 type Ask = NonNullable<Claim["ask"]["targets"][number]["asks"]>[number];
 

@@ -37,7 +37,7 @@ export const monitoring = defineService<MonitoringArgs>({
     ...((federation ?? history?.exchange) === undefined ? [] : (["certificates"] as const)),
     ...(alerts?.mail === undefined ? [] : (["mail"] as const)),
   ],
-  wants: ({ grafana }) => (grafana === undefined ? [] : ["logs", "traces"]),
+  wants: ({ grafana }) => (grafana === undefined ? ["certificates"] : ["certificates", "logs", "traces"]),
   claims,
   provides: ["metrics"],
   check: (context) => [...checkMonitoring(context), ...checkLogin(context)],

@@ -6,6 +6,7 @@ import { federationObjects } from "./federation.ts";
 import { loginObjects } from "./grafana-login.ts";
 import { historyObjects } from "./history/objects.ts";
 import { fetchJob, monitoringNames, urlsOfAlerts, type MonitoringContext } from "./schema.ts";
+import { scrapeObjects } from "./scrapes.ts";
 
 export function monitoringObjects(context: MonitoringContext): ObjectPlan[] {
   const { args, instance, needs } = context;
@@ -27,6 +28,7 @@ export function monitoringObjects(context: MonitoringContext): ObjectPlan[] {
       : [opaqueSecret(context, { id: "mail", name: names.mail, data: { password: needs.get("mail").password } })]),
     rules(context),
     annotatedPods(context),
+    ...scrapeObjects(context),
     ...dashboardObjects(context),
     ...claimedObjects(context),
     ...args.sites.flatMap((site) => [credentialsOf(context, site), fetchFrom(context, site)]),

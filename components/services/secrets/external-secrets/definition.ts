@@ -1,4 +1,5 @@
 import { defineService } from "@isthmus/core";
+import { alerts } from "./alerts.ts";
 import { conflicts } from "./conflicts.ts";
 import { permissions } from "./privileges.ts";
 import { readsFor, secretOf } from "./readers.ts";
@@ -20,6 +21,7 @@ export const externalSecrets = defineService<Args>({
   passesOn: (claimed) => readsFor(claimed),
   check: conflicts,
   grants: () => ({ syncedSecrets: (claim) => ({ secret: secretOf(claim) }) }),
+  alerts: () => alerts,
   footprint: (context) => ({ workloads: workloads(context), podSecurity: "restricted" }),
   privileges: (context) => ({ permissions: permissions(context) }),
   charts: (context) => [externalSecretsRelease(context)],

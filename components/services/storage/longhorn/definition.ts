@@ -16,6 +16,8 @@ import {
   type Context,
   type LonghornArgs,
 } from "./schema.ts";
+import { alerts } from "./alerts.ts";
+import { dashboard } from "./dashboard.ts";
 import { check } from "./checks.ts";
 import { factsOf, granted } from "./classes.ts";
 import { longhornObjects } from "./objects.ts";
@@ -36,6 +38,9 @@ export const longhorn = defineService<LonghornArgs>({
   check,
   offers: (context) => ({ volumes: offerOf(context) }),
   grants: (context) => ({ volumes: (claim) => granted(context, claim, offerOf(context)) }),
+  alerts: () => alerts,
+  dashboard,
+  scrape: () => ({ pods: { app: "longhorn-manager" }, port: 9500, path: "/metrics" }),
   footprint,
   privileges: ({ namespace }) => ({ permissions: longhornPermissions(namespace), hostAccess: longhornHostAccess }),
   chartNotes,

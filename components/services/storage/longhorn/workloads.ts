@@ -39,7 +39,11 @@ export function longhornWorkloads(context: Context): Workload[] {
       selector: { app: "longhorn-manager" },
       requests: together(managerContainer.requests, defaultRequest),
       limits: managerContainer.limits,
-      admits: [{ port: 9502, from: ["apiServer"] }],
+      admits: [
+        { port: 9502, from: ["apiServer"] },
+        // Its API is at the same port, without a login: Grafana, which sends requests for its users, must not reach it.
+        { port: 9500, from: ["metrics"], labelled: { "app.kubernetes.io/name": "prometheus" } },
+      ],
     },
     {
       ...alike,
