@@ -178,6 +178,8 @@ function vmArgs(plan: VmPlan): VmLegacyArgs {
     })),
     ...devices(plan),
     initialization: {
+      // The default, ide2, is SATA on a q35 machine: cloud kernels have no driver for that, or load it too late (canonical/cloud-init#3897).
+      interface: "scsi2",
       datastoreId: plan.disks[0]?.datastore ?? "",
       // By their place in the list they belong to the devices: one without an address has an entry, too.
       ipConfigs: [

@@ -95,6 +95,7 @@ describe("the machines of a site", () => {
       ],
       networkDevices: [{ bridge: "vmbr0", model: "virtio", vlanId: 20 }],
       initialization: {
+        interface: "scsi2",
         datastoreId: "local-lvm",
         ipConfigs: [{ ipv4: { address: "10.0.20.11/24", gateway: "10.0.20.1" } }],
         dns: { domain: "site-a.home.arpa", servers: ["10.0.20.1"] },
