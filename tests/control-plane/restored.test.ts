@@ -45,8 +45,10 @@ class Kubelet {
   constructor(private readonly app: LiveApplication) {}
 
   async run(): Promise<void> {
-    for (; !this.isOver; await sleep(100))
+    while (!this.isOver) {
       for (const pod of await list(this.app, "pods")) if (pod.spec["nodeName"] !== undefined) await this.tend(pod);
+      await sleep(100);
+    }
   }
 
   private async tend({ metadata, spec, status }: Listed<"pods">): Promise<unknown> {

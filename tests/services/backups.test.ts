@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
-import { appendFileSync, rmSync } from "node:fs";
+import { appendFileSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { run, until } from "../kits/lab/command.ts";
 import type { BackupLab } from "./backup-lab.ts";
 import { fails, withOneBackup } from "./backup-suite.ts";
 import { whole } from "./mariadb-pods.ts";
+
+const whenFull = process.env["ISTHMUS_FULL"] === "1" ? it : (): void => undefined;
 
 describe("an application's backups, with restic, MinIO, PostgreSQL and MariaDB", function () {
   this.timeout(240_000);
@@ -51,10 +53,42 @@ describe("an application's backups, with restic, MinIO, PostgreSQL and MariaDB",
     assert.match(whole(await lab.run("test")), /^\{"snapshot":"\w{8}","time":"[-\dT:]+Z","bytes":6\d{6}\}$/m);
   });
 
-  it("are only read where the test's server lacks an extension", async () => {
+  whenFull("are only read where the test's server lacks an extension", async () => {
     await lab.admin(`psql photos -c "UPDATE pg_extension SET extname = 'vchord' WHERE extname = 'earthdistance'"`);
     whole(await lab.run("backup"));
     assert.match(whole(await lab.run("test", { DATABASES: "index" })), /lacks the extension vchord/);
+  });
+
+  it("bring back a SQLite database with its log, even if restic read them torn", async () => {
+    // Without closing it, so that the row is only in the log.
+    const sqlite = async (code: string) =>
+      whole(
+        await lab
+          .pod("start")
+          .exec([
+            "python3",
+            "-uc",
+            `import os, sqlite3; db = sqlite3.connect('/isthmus/volumes/library/2026/my state.db'); ${code}; os._exit(0)`,
+          ]),
+      );
+    await sqlite("db.executescript('PRAGMA journal_mode = WAL; CREATE TABLE t AS SELECT 42')");
+    const canaries = join(lab.pod("backup").volume("backup-work"), "dumps/.canaries");
+    const tear = async () => {
+      await until("restic is about to read", () => existsSync(canaries), { everyMs: 5, timeoutMs: 60_000 });
+      rmSync(join(lab.library, "2026/my state.db-wal"));
+    };
+    let tearing: Promise<void> | undefined;
+    const running = lab.run("backup", {}, (step) => {
+      if (step === "dump-visits") tearing = tear();
+    });
+    whole(await running);
+    await tearing;
+    await lab.loseEverything();
+    whole(await lab.run("start"));
+    assert.equal(
+      await sqlite("print(*db.execute('SELECT * FROM t'), *db.execute('PRAGMA integrity_check'))"),
+      "(42,) ('ok',)",
+    );
   });
 
   it("have the file of every row, when photos arrive between the steps", async () => {
@@ -163,7 +197,7 @@ describe("an application's backups, with restic, MinIO, PostgreSQL and MariaDB",
       await doesNotStartEmpty(/could not be restored completely/);
     });
 
-    it("bit rot", async () => {
+    whenFull("bit rot", async () => {
       await lab.admin(
         `cp /tmp/good/${filmPack} /tmp/bad; echo rotten | dd of=/tmp/bad bs=1M seek=2 conv=notrunc; mc cp /tmp/bad $REPO/${filmPack}`,
       );
@@ -188,7 +222,7 @@ describe("an application's backups, with restic, MinIO, PostgreSQL and MariaDB",
       await fails(lab.run("test"), /film\.mp4: FAILED[^]*not what was written/);
     });
 
-    it("a dump that does not load: the test fails, and a restore leaves the database as it is", async () => {
+    whenFull("a dump that does not load: the test fails, and a restore leaves the database as it is", async () => {
       const allowed = (answer: boolean) =>
         `CREATE OR REPLACE FUNCTION allowed() RETURNS bool RETURN ${String(answer)};`;
       await lab.postgres(`${allowed(true)} ALTER TABLE assets ADD CHECK (allowed()); ${allowed(false)}`);

@@ -55,17 +55,18 @@ function jobOf(
 
 /** A restore may take hours: the API may be away for a minute of them. */
 async function patiently<T>(ask: () => Promise<T>): Promise<T> {
-  for (const deadline = Date.now() + 60_000; ; await sleep(2000)) {
+  for (const deadline = Date.now() + 60_000; ;) {
     try {
       return await ask();
     } catch (error) {
       if (Date.now() > deadline) throw error;
+      await sleep(2000);
     }
   }
 }
 
 async function awaitJob(app: LiveApplication, name: string): Promise<Report | undefined> {
-  for (let said: string | undefined; ; await sleep(500)) {
+  for (let said: string | undefined; ;) {
     const job = (await patiently(() => list(app, "jobs"))).find(({ metadata }) => metadata.name === name);
     if (job === undefined) throw new UserError(`The job ${name} was deleted before it finished.`);
     const { report, reason } = outcomeOf(job, await patiently(() => list(app, "pods")));
@@ -74,5 +75,6 @@ async function awaitJob(app: LiveApplication, name: string): Promise<Report | un
     if (end === "Failed") throw new UserError(`The job ${name} failed:\n${reason ?? "it gave no reason"}`);
     if (reason !== undefined && reason !== said) app.say(`  ${reason.split("\n").at(-1) ?? ""}`);
     said = reason;
+    await sleep(500);
   }
 }

@@ -68,6 +68,7 @@ const scriptNames = [
   "common",
   "repository",
   "parts",
+  "embedded",
   "guard",
   "backup",
   "restore",

@@ -2,6 +2,8 @@
 # Volumes (VOLUMES) and databases (DATABASES) as restic's steps see them. database.sh reports in found/ and takes orders from orders/.
 # shellcheck source-path=SCRIPTDIR source=repository.sh
 . /isthmus/scripts/repository.sh
+# shellcheck source=embedded.sh
+. /isthmus/scripts/embedded.sh
 
 volumes=/isthmus/volumes
 own=.isthmus-backup
@@ -68,6 +70,7 @@ restore_part() { # PART SNAPSHOT
     set_mark "$1" "restoring-$2"
     restic restore --no-lock "$2:$volumes/$1" --target "$volumes/$1" --delete --verify \
       --exclude "/$own" --exclude /lost+found --include-xattr 'user.*' || fail "The volume $1 could not be restored completely."
+    restore_embedded "$1" "$2"
     set_mark "$1" "$mark"
   else
     # shellcheck disable=SC2094 # the first is a path in the snapshot
@@ -98,6 +101,7 @@ write_canaries() {
 # restic also saves a snapshot when some files were unreadable, so it gets its real tag only after success.
 take_snapshot() { # TAG
   local tag="$1" part taken changed
+  for part in $VOLUMES; do copy_embedded "$part"; done
   write_canaries >"$work/dumps/.canaries"
   set -- "$work/dumps"
   for part in $VOLUMES; do set -- "$@" "$volumes/$part"; done
