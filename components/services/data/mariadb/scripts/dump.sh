@@ -3,6 +3,9 @@
 set -uo pipefail
 options=(--no-defaults "--host=$SERVER" --user=dumps --ssl-ca=/tls/ca.crt --ssl-verify-server-cert)
 
+# k3s lets a new pod through NetworkPolicies only some seconds after its start, and every retry of the job is a new pod.
+until mariadb "${options[@]}" --connect-timeout=5 --execute='SELECT 1' >/dev/null 2>&1 || ((SECONDS > 60)); do sleep 2; done
+
 mapfile -t databases < <(mariadb "${options[@]}" --batch --skip-column-names --execute="SELECT schema_name
   FROM information_schema.schemata WHERE schema_name NOT IN ('information_schema', 'mysql', 'performance_schema', 'sys')")
 wait $! || exit 1
