@@ -74,7 +74,8 @@ function refused({ address, alsoIn = [] }: Node, { kubernetes: { api } }: SiteMo
     ...(api.kind === "kube-vip" ? [api.address] : []),
   ];
   return [
-    { action: "REJECT", dest: own.join(",") },
+    // One for each address: the provider puts a changed rule first for a moment, where it would cut off the others, too.
+    ...own.map((dest): VmFirewallRule => ({ action: "REJECT", dest })),
     { action: "DROP", dest: "::/1,8000::/1" },
   ];
 }
