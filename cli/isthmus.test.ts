@@ -77,11 +77,17 @@ describe("the program", function () {
   it("carries over from an inventory what keeps the fleet valid, and says why the rest is left out", async () => {
     const [inventory, target] = [join(folder, "hosts.ini"), join(folder, "adopted")];
     const flags = "--cluster-cidr 10.9.0.0/16 --disable traefik";
-    writeFileSync(inventory, `[server]\npc ansible_host=10.9.0.11 extra_server_args="${flags}"\n`);
+    writeFileSync(
+      inventory,
+      `[server]\npc ansible_host=10.9.0.11 extra_server_args="${flags}" metal_lb_ip_range=10.9.0.80-10.9.0.90\n`,
+    );
     const words = "--adopt --site home --machine amd64/4/8Gi --api 10.9.0.11 --backend s3://state --stands-at outside";
     const run = await isthmus(["init", target, "--inventory", inventory, ...words.split(" "), ...hostKey]);
     assert.equal(run.exitCode, 0, run.stderr);
-    assert.match(run.stdout, /Not carried over:\n {2}--cluster-cidr: as `kubernetes\.clusterCidr`: .* overlaps/);
+    assert.match(
+      run.stdout,
+      /Not carried over:\n {2}metal_lb_ip_range: .* already.*\n {2}--cluster-cidr: as `kubernetes\.clusterCidr`: .* overlaps/,
+    );
     const written = readFileSync(join(target, "Pulumi.home.yaml"), "utf8").replace(/\s+/g, " ");
     assert.equal(
       written.slice(written.indexOf("api: ")),

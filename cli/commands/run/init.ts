@@ -15,7 +15,7 @@ import { describeFindings } from "../../../config/describe.ts";
 import { planStackFiles, type PlannedFiles } from "../../../plan/stack-files.ts";
 import { ask, say, UsageError, type ExitCode } from "../../lib/command-line.ts";
 import { MissingError } from "../../lib/exit.ts";
-import { adoption } from "../../lib/init/adoption.ts";
+import { forAdoption } from "../../lib/init/adoption.ts";
 import { byAsking, withoutAsking, type Answers, type Given } from "../../lib/init/answers.ts";
 import { filesOf, type NewFleet } from "../../lib/init/files.ts";
 import { readInventory } from "../../lib/init/inventory.ts";
@@ -52,7 +52,8 @@ export async function init(options: Options): Promise<ExitCode> {
     ? await byAsking(given, (question) => ask(question, "give it as an option"), say)
     : withoutAsking(given);
   const fleet = await completed(answers, options);
-  const { files, leftOut } = validFiles(fleet, [...(options.adopt ? adoption : []), ...(listed?.proposals ?? [])]);
+  const proposals = listed?.proposals ?? [];
+  const { files, leftOut } = validFiles(fleet, options.adopt ? forAdoption(proposals) : proposals);
   write(folder, files);
   say(`Written to ${folder}: ${[...files.keys()].join(", ")}\n`);
   const code = await preview({
@@ -65,7 +66,10 @@ export async function init(options: Options): Promise<ExitCode> {
     scenario: undefined,
   });
   if (leftOut.length > 0) say(["\nNot carried over:", ...describeLeftOut(leftOut)].join("\n"));
-  if (options.adopt) say("\nNames of nodes, version and API have to be the cluster's: docs/guide/adopt-a-cluster.md");
+  if (options.adopt)
+    say(
+      "\nNames of nodes, version, API and kubernetes.disable have to be the cluster's: docs/guide/adopt-a-cluster.md",
+    );
   say(afterwards(folder, fleet));
   return code;
 }
