@@ -21,7 +21,7 @@ export const recordsBySite = ({ sites }: FleetPlan): readonly SiteRecords<DnsRec
 type Viewer = Pick<SiteModel, "name" | "networks">;
 
 /** Records of another site that would lead to a wrong machine at this one: it has a network with the same range. */
-export function misleadingAt<Record extends Named>(site: Viewer, records: readonly Record[]): readonly Record[] {
+function misleadingAt<Record extends Named>(site: Viewer, records: readonly Record[]): readonly Record[] {
   const isLocal = isLocalTo(site);
   const addresses = records.filter(({ type, value }) => type !== "SRV" && isLocal(value));
   const hosts = new Set(addresses.map(({ name }) => name));
