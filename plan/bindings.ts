@@ -104,7 +104,10 @@ function bindOne(one: ConfiguredService, services: readonly ConfiguredService[],
   for (const capability of [...required, ...wanted]) {
     const candidates = providersOf(capability, services).filter((other) => other !== one);
     const named = use[capability];
-    const chosen = named === undefined ? candidates : candidates.filter((other) => other.instance === named);
+    const chosen =
+      named === undefined
+        ? relaysFirst(capability, candidates)
+        : candidates.filter((other) => other.instance === named);
     const [provider, ...others] = chosen;
     if (provider !== undefined) used[capability] = provider.instance;
     // Who cannot choose is told with all that cannot, below.
@@ -114,6 +117,15 @@ function bindOne(one: ConfiguredService, services: readonly ConfiguredService[],
       findings.push(missing(one, capability, site.name));
   }
   return { used, claims, findings, undecided, lacks: required.some((capability) => used[capability] === undefined) };
+}
+
+/** A provider that requires the same capability stands in front of another one, as a collector does before a store. */
+function relaysFirst(
+  capability: CapabilityName,
+  candidates: readonly ConfiguredService[],
+): readonly ConfiguredService[] {
+  const relays = candidates.filter(({ service, args }) => service.requires(args).includes(capability));
+  return relays.length > 0 ? relays : candidates;
 }
 
 /** Of load balancers, for example, each would give a Service its address. */

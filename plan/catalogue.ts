@@ -28,7 +28,7 @@ import {
   serviceLb,
   traefik,
 } from "@isthmus/networking";
-import { alloy, loki, monitoring, probes } from "@isthmus/observability";
+import { alloy, loki, monitoring, probes, proxmoxExporter, smartctlExporter, tempo, upsExporter } from "@isthmus/observability";
 import { harbor } from "@isthmus/registry";
 import { externalSecrets, sealedSecrets, secretsStoreCsi, vault } from "@isthmus/secrets";
 import { localDisk, localPath, longhorn, nfs } from "@isthmus/storage";
@@ -64,6 +64,11 @@ export const catalogue: readonly Service[] = [
   probes,
   loki,
   alloy,
+  tempo,
+  proxmoxExporter,
+  smartctlExporter,
+  upsExporter,
+  reloader,
   harbor,
   nvidiaDevicePlugin,
   argoCd,

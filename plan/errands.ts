@@ -95,11 +95,12 @@ const sitesRead = ({ objects }: ServicePlan, output: string): readonly string[] 
     ),
   );
 
-/** Sites whose databases it has a copy of. */
-function followed({ footprint }: ServicePlan, sites: readonly Place[]): Errand[] {
+/** Sites whose databases or registry it has a copy of. */
+function followed({ footprint, offers }: ServicePlan, sites: readonly Place[]): Errand[] {
+  const output = "registry" in offers ? "registry" : "databases";
   const copied = footprint.workloads.flatMap(({ follows }) => (follows?.leads === false ? [follows.site] : []));
   return unique(copied).flatMap((site) =>
-    atPeer({ site, output: "databases", to: "write", undone: `what is written at ${site} does not arrive` }, sites),
+    atPeer({ site, output, to: "write", undone: `what is written at ${site} does not arrive` }, sites),
   );
 }
 

@@ -27,6 +27,7 @@ export const exportsSchema = z.object({
     })
     .optional(),
   metrics: z.object({ endpoint: z.string(), ca: z.string(), user: z.string() }).optional(),
+  registry: z.object({ endpoint: z.string(), ca: z.string() }).optional(),
   history: z.object({ endpoint: z.string(), ca: z.string(), asker: z.object({ ca: z.string() }) }).optional(),
   databases: z.record(z.string(), z.object({ archive: z.string().optional() })).optional(),
 });

@@ -67,3 +67,4 @@ export { amountsOf, mebibytes } from "./written-amounts.ts";
 export { runsOnOf, volumesMountedBy } from "./written-places.ts";
 export * from "./yaml.ts";
 export { plainServer } from "./plain-server.ts";
+export { singlePod } from "./single-pod.ts";

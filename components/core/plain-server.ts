@@ -15,8 +15,8 @@ interface PlainServer {
   readonly user: number;
   /** Without name, resources and security context. */
   readonly container: Values;
-  /** Mounted as /config/config.yaml; a change restarts the pods. Nothing secret. */
-  readonly config?: Values;
+  /** Files by name, mounted in /config; a change restarts the pods. Nothing secret. */
+  readonly config?: Readonly<Record<string, string>>;
   /** Where it may write, and how much. Lost with the pod. */
   readonly scratch?: { readonly path: string; readonly size: string };
   readonly after?: readonly string[];
@@ -40,11 +40,10 @@ export function plainServer(
 ): ObjectPlan[] {
   const { workload, name, labels, config, after = [] } = server;
   const metadata = { name, namespace, labels };
-  const data = { "config.yaml": JSON.stringify(config, undefined, 2) };
   const maps =
     config === undefined
       ? []
-      : [{ id: `${workload}-config`, from, manifest: { apiVersion: "v1", kind: "ConfigMap", metadata, data } }];
+      : [{ id: `${workload}-config`, from, manifest: { apiVersion: "v1", kind: "ConfigMap", metadata, data: config } }];
   const annotations = { ...server.annotations, ...(config && { "isthmus.dev/config": hashOf(config).slice(0, 12) }) };
   const spec = {
     selector: { matchLabels: labels },

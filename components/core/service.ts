@@ -8,6 +8,7 @@ import type { CapabilityName, ClaimableName, GrantOf, OfferOf } from "./capabili
 import type { ObjectStoreExport } from "./capabilities/object-store.ts";
 import type { HistoryExport, MetricsExport } from "./capabilities/metrics.ts";
 import type { DatabasesExport } from "./capabilities/postgres.ts";
+import type { RegistryExport } from "./capabilities/registry.ts";
 import type { SecretStoreExport } from "./capabilities/secrets.ts";
 import type { ChartNotes } from "./chart-notes.ts";
 import type { Claim, Claimed, Needs } from "./claims.ts";
@@ -196,6 +197,7 @@ export interface SiteExports {
   readonly secretStore: SecretStoreExport;
   readonly objectStore: ObjectStoreExport;
   readonly metrics: MetricsExport;
+  readonly registry: RegistryExport;
   readonly history: HistoryExport;
   readonly databases: DatabasesExport;
 }

@@ -55,3 +55,19 @@ object-store-of-volumes:
     value: '"objectStore"'
     problem: '"objectStore" of cabin is needed by longhorn, but no service of cabin offers it: longhorn would wait for it forever'
     fix: add `services.minio` to Pulumi.cabin.yaml
+
+registry:
+  base: replica-and-telemetry
+  edit:
+  - file: Pulumi.home.yaml
+    replace: |2
+              replication: { reach: { network: overlay, port: 30050 }, hostName: images.home.home.arpa }
+    with: ""
+  expected:
+  - rule: peer-lacks
+    file: Pulumi.cabin.yaml
+    line: 13
+    path: services.harbor
+    value: '"registry"'
+    problem: '"registry" of home is needed by harbor, but no service of home offers it: harbor would wait for it forever'
+    fix: add `services.harbor.replication` to Pulumi.home.yaml

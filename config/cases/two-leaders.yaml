@@ -53,3 +53,18 @@ both-promoted:
       value: '"cabin"'
       problem: 'it is promoted, and the cluster at "cabin" is promoted, too: both would be written'
       fix: remove `services.cloudnative-pg.clusters.main.follows.promoted` here or in Pulumi.cabin.yaml
+
+registry:
+  base: replica-and-telemetry
+  edit:
+  - file: Pulumi.cabin.yaml
+    replace: "{ site: home }"
+    with: "{ site: home, promoted: true }"
+  expected:
+  - rule: two-leaders
+    file: Pulumi.cabin.yaml
+    line: 18
+    path: services.harbor.follows
+    value: '"home"'
+    problem: 'it is promoted, and the cluster at "home" does not follow it: both would be written'
+    fix: "let the Harbor of home follow this one, with follows: { site: cabin } in its stack file"

@@ -72,3 +72,18 @@ typo:
     value: '"cabbin"'
     problem: there is no site "cabbin"
     fix: set `peer` to `cabin`, or name a store outside the fleet, with `endpoint` and `bucket`
+
+registry-follows-itself:
+  base: replica-and-telemetry
+  edit:
+  - file: Pulumi.cabin.yaml
+    replace: "{ site: home }"
+    with: "{ site: cabin }"
+  expected:
+  - rule: unknown-peer
+    file: Pulumi.cabin.yaml
+    line: 18
+    path: services.harbor.follows.site
+    value: '"cabin"'
+    problem: '"cabin" is not another site of the fleet'
+    fix: "write one of: home"

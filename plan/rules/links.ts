@@ -18,6 +18,7 @@ const always = ["ingressAddresses", "overlayAddresses"];
 const suggestions: Readonly<Record<string, string>> = {
   objectStore: "`services.minio`",
   metrics: "`services.monitoring.federation`",
+  registry: "`services.harbor.replication`",
   history: "`services.monitoring.history.exchange`",
   secretStore: "`services.vault`",
   databases: "the cluster that is followed, with backups, to `services.cloudnative-pg.clusters`",

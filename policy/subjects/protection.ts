@@ -13,7 +13,8 @@ export function protectionOf(route: Route, stack: StackView): Protection {
     rateLimit: ofPorts.length > 0 && ofPorts.every((one) => one.rateLimit),
     authentication: ofPorts.length > 0 && ofPorts.every((one) => one.authentication),
   };
-  const middlewares = [...offeredMiddlewares(route, stack), ...route.middlewares];
+  const guarded = namedEntryPoints(route).every((name) => name === "websecure");
+  const middlewares = [...(guarded ? offeredMiddlewares(route, stack) : []), ...route.middlewares];
   return [protectionBy(middlewares, stack), always, byAnnotations(route.object)].reduce(together, nothing);
 }
 
@@ -38,11 +39,14 @@ function byAnnotations({ props }: PolicyResource): Protection {
 }
 
 /** The ports of Traefik by which a route is reached. */
-function entryPointsOf({ object, className }: Route, stack: StackView): readonly EntryPoint[] {
+const entryPointsOf = (route: Route, stack: StackView): readonly EntryPoint[] =>
+  entryPointsFor({ className: route.className, names: namedEntryPoints(route) }, stack);
+
+function namedEntryPoints({ object }: Route): readonly string[] {
   const annotation = "traefik.ingress.kubernetes.io/router.entrypoints";
   const named = textAt(object.props, "metadata", "annotations", annotation)?.split(",") ?? [];
   const listed = textsAt(object.props, "spec", "entryPoints");
-  return entryPointsFor({ className, names: [...listed, ...named.map((name) => name.trim())] }, stack);
+  return [...listed, ...named.map((name) => name.trim())];
 }
 
 /** `redirected`: nothing is served there, as whoever comes is sent on to HTTPS. */

@@ -3,6 +3,7 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { Ajv, type ValidateFunction } from "ajv";
 import api from "./harbor-api.json" with { type: "json" };
+import { Replication } from "./harbor-replication.ts";
 
 type Json = Readonly<Record<string, unknown>>;
 interface Answer {
@@ -51,6 +52,7 @@ export class HarborStandIn {
   readonly retentions = new Map<number, Json>();
   readonly registries = new Map<number, Json>();
   readonly robots = new Map<number, Record<string, unknown>>();
+  readonly replication = new Replication(this.registries);
   schedule: unknown;
   /** Registries that do not answer Harbor. */
   readonly away = new Set<string>();
@@ -98,7 +100,7 @@ export class HarborStandIn {
       const check = shapes.getSchema(`api#/definitions/${stated.body}`) as ValidateFunction;
       if (!check(sent)) return refused(422, `${operation}: ${shapes.errorsText(check.errors)}`);
     }
-    const answer = this.done(operation, { id: Number(path.split("/")[2]), query: url.searchParams, sent });
+    const answer = this.done(operation, { id: Number(path.split("/").at(-1)), query: url.searchParams, sent });
     return stated.answers.includes(answer.status) || answer.status === 409
       ? answer
       : refused(500, `${operation} never answers ${answer.status}`);
@@ -107,6 +109,7 @@ export class HarborStandIn {
   private done(operation: string, { id, query, sent }: { id: number; query: URLSearchParams; sent: Json }): Answer {
     // `parseKeywords` in lib/q/builder.go: key=value is exact.
     const [key = "", value = ""] = (query.get("q") ?? "").split("=");
+    if (operation.includes("/replication/")) return this.replication.answer(operation, id, sent);
     switch (operation) {
       case "GET /users/current":
         return { status: 200, body: { username: "admin" } };
@@ -156,6 +159,10 @@ export class HarborStandIn {
           ([, one]) => one["name"] === value,
           ([at, one]) => ({ id: at, ...one }),
         );
+      case "PUT /registries/{id}":
+        if (this.away.has(String(sent["name"]))) return refused(500, "the registry is unhealthy");
+        this.registries.set(id, sent);
+        return { status: 200 };
       case "POST /registries":
         // `validate` in controller/registry/controller.go
         if (this.away.has(String(sent["name"]))) return refused(400, "the registry is unhealthy");

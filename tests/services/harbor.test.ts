@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { harbor } from "@isthmus/registry";
 import { withCommon } from "../../components/k3s/scripts/scripts.ts";
+import { resolve, type Values } from "../../program/resolve.ts";
 import type { Pod } from "../kits/pods/pod.ts";
 import { contextOf } from "../kits/proofs/site-facts.ts";
 import { HarborStandIn } from "./harbor-stand-in.ts";
@@ -17,7 +18,7 @@ const args = {
 };
 
 const password = "Admin1";
-const passwords = { isthmus: "Hb1-of-isthmus", ci: "Hb1-of-ci" };
+const passwords = { isthmus: "Hb1-of-isthmus", ci: "Hb1-of-ci", isthmus_replica: "Hb1-of-replica" };
 
 describe("Harbor as the program sets it up, by a stand-in with the rules of its API", function () {
   this.timeout(60_000);
@@ -37,7 +38,12 @@ describe("Harbor as the program sets it up, by a stand-in with the rules of its 
       Object.entries(passwords).map(([name, text]) => [name, Buffer.from(text).toString("base64")]),
     );
     writeFileSync(join(folder, "secret"), JSON.stringify({ kind: "Secret", data }));
-    writeFileSync(join(folder, "kubectl"), `#!/bin/sh\ncat ${folder}/secret\n`, { mode: 0o755 });
+    writeFileSync(
+      join(folder, "kubectl"),
+      `#!/bin/sh\ncd ${folder}\ncase "$*" in *harbor-source*) cat source ;; *) cat secret ;; esac\n`,
+      { mode: 0o755 },
+    );
+    writeFileSync(join(folder, "source"), "");
     writeFileSync(join(folder, "kubeconfig"), "");
     server = new K3sServer(join(folder, "k3s"), {
       kubeconfig: join(folder, "kubeconfig"),
@@ -108,6 +114,61 @@ describe("Harbor as the program sets it up, by a stand-in with the rules of its 
       assert.deepEqual([code, printed], [0, ""], `${time}: ${said}`);
       assert.deepEqual(state(), whole);
     }
+  });
+
+  describe("as a replica", () => {
+    const replica = { caches: [], follows: { site: "site-b" } };
+    const mayPush = () => JSON.stringify([...stood.robots.values()]).includes('"push"');
+
+    function link(secret: string): void {
+      const source = harbor
+        .objects(contextOf(harbor, { args: { ...args, ...replica } }))
+        .find(({ id }) => id === "source");
+      const values: Partial<Values> = {
+        peer: (_, output) => (output === "registry.password" ? secret : `${output}\n`),
+        text: (value, of) => Buffer.from(of(value)).toString("base64"),
+      };
+      writeFileSync(
+        join(folder, "source"),
+        JSON.stringify({ data: resolve(source?.manifest["stringData"], values as Values) }),
+      );
+    }
+
+    it("lets no robot push and deletes nothing, also before the other site is linked", async () => {
+      const { code, said } = await setUp(replica);
+      assert.deepEqual([code, mayPush(), stood.retentions.size, stood.replication.policies], [0, false, 0, []], said);
+    });
+
+    it("has one policy after it was killed, and takes the source's new password", async () => {
+      link("Hb1-old");
+      assert.equal((await setUp(replica, { at: "after", call: "POST replication/policies" })).code, null);
+      link("Hb1-new");
+      const { code, said } = await setUp(replica);
+      assert.equal(code, 0, said);
+      assert.doesNotMatch(said, /Hb1-/);
+      assert.deepEqual(
+        [...stood.registries.values()].map((one) => one["access_secret"]),
+        ["Hb1-new"],
+      );
+      assert.deepEqual(
+        stood.replication.policies.map(({ filters }) => filters),
+        [[{ type: "name", value: "{apps}/**" }]],
+      );
+    });
+
+    it("is promoted while its source is lost, and stops copying before anybody may push", async () => {
+      link("Hb1-old");
+      await setUp(replica);
+      stood.away.add("isthmus-source");
+      stood.replication.running = true;
+      const replication = { reach: { network: "overlay", port: 30050 }, hostName: "images.site-a.home.arpa" };
+      const promoted = { caches: [], replication, follows: { site: "site-b", promoted: true } };
+      assert.equal((await setUp(promoted, { at: "after", call: "PUT replication/policies" })).code, null);
+      assert.equal(mayPush(), false);
+      const { code, said } = await setUp(promoted);
+      const { policies, running } = stood.replication;
+      assert.deepEqual([code, mayPush(), policies[0]?.["enabled"], running], [0, true, false, false], said);
+    });
   });
 
   it("takes away robots that are not declared any more, and no project, nor what people made", async () => {

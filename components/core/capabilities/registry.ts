@@ -25,3 +25,12 @@ export const registry = defineCapability({
   }),
   example: { offer, claim: {}, grant: offer },
 });
+
+/** What a replica at another site reads of it. */
+export interface RegistryExport {
+  readonly endpoint: string;
+  readonly ca: unknown;
+  readonly password: unknown;
+  /** Changes with the password. */
+  readonly fingerprint: unknown;
+}

@@ -12,4 +12,5 @@ export { nginxProxyManager } from "./nginx-proxy-manager/definition.ts";
 export { nvidiaDevicePlugin } from "./nvidia-device-plugin/definition.ts";
 export { own } from "./own/definition.ts";
 export { pihole } from "./pihole/definition.ts";
+export { reloader } from "./reloader/definition.ts";
 export { rules } from "./rules.ts";

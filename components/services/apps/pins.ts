@@ -9,6 +9,12 @@ export const charts = {
     kubeVersion: ">= 1.10.0-0",
     repository: "https://nvidia.github.io/k8s-device-plugin",
   },
+  // renovate: datasource=helm depName=reloader registryUrl=https://stakater.github.io/stakater-charts
+  reloader: {
+    name: "reloader",
+    version: "2.2.16",
+    repository: "https://stakater.github.io/stakater-charts",
+  },
 } as const satisfies Readonly<Record<string, ChartPin>>;
 
 /** Images of backup jobs and apps. Those of databases are the same as their servers', since pg_dump refuses a server newer than itself. */

@@ -5,3 +5,7 @@ export { probes } from "./probes/definition.ts";
 export { testAlert, waysToPeople } from "./monitoring/test-alert.ts";
 export type { MonitoringArgs } from "./monitoring/schema.ts";
 export { rules } from "./rules.ts";
+export { proxmoxExporter } from "./exporters/proxmox.ts";
+export { smartctlExporter } from "./exporters/smartctl.ts";
+export { upsExporter } from "./exporters/ups.ts";
+export { tempo } from "./tempo/definition.ts";

@@ -30,6 +30,18 @@ export const charts = {
     kubeVersion: ">=1.25.0-0",
     repository: "oci://ghcr.io/grafana-community/helm-charts/loki",
   },
+  // renovate: datasource=docker depName=ghcr.io/grafana-community/helm-charts/tempo
+  tempo: {
+    name: "tempo",
+    version: "2.2.4",
+    repository: "oci://ghcr.io/grafana-community/helm-charts/tempo",
+  },
+  // renovate: datasource=docker depName=ghcr.io/prometheus-community/charts/prometheus-smartctl-exporter
+  smartctlExporter: {
+    name: "prometheus-smartctl-exporter",
+    version: "0.17.1",
+    repository: "oci://ghcr.io/prometheus-community/charts/prometheus-smartctl-exporter",
+  },
   // renovate: datasource=helm depName=alloy registryUrl=https://grafana.github.io/helm-charts
   alloy: {
     name: "alloy",
@@ -42,6 +54,10 @@ export const charts = {
 export const images = {
   // renovate: datasource=docker depName=docker.io/nginx/nginx-unprivileged
   nginx: "docker.io/nginx/nginx-unprivileged:1.30.8-alpine3.24",
+  // renovate: datasource=docker depName=docker.io/prompve/prometheus-pve-exporter
+  pveExporter: "docker.io/prompve/prometheus-pve-exporter:3.10.0",
+  // renovate: datasource=docker depName=ghcr.io/druggeri/nut_exporter
+  nutExporter: "ghcr.io/druggeri/nut_exporter:3.2.5",
   // renovate: datasource=docker depName=quay.io/thanos/thanos
   thanos: "quay.io/thanos/thanos:v0.42.4",
 } as const;

@@ -31,11 +31,11 @@ export class Homelab {
   }
 
   /** Makes the stack; the value of each secret is `canary-NAME`. */
-  async init(secrets: readonly string[]): Promise<void> {
-    must(await this.pulumi("stack", "init", this.#site, "--secrets-provider", "passphrase"));
+  async init(secrets: readonly string[], site = this.#site): Promise<void> {
+    must(await this.pulumi("stack", "init", site, "--secrets-provider", "passphrase"));
     for (const name of secrets) {
       const path = `isthmus:secrets.${name}`;
-      must(await this.pulumi("config", "set", "--stack", this.#site, "--path", "--secret", path, `canary-${name}`));
+      must(await this.pulumi("config", "set", "--stack", site, "--path", "--secret", path, `canary-${name}`));
     }
   }
 

@@ -37,7 +37,7 @@ export function tunnelObjects(context: Context): ObjectPlan[] {
       annotations: { "prometheus.io/scrape": "true", "prometheus.io/port": String(connectorPort) },
       user: 65_532,
       after: ["object/tunnel-credentials"],
-      config: { tunnel: tunnel.id, ingress: rules(context) },
+      config: { "config.yaml": JSON.stringify({ tunnel: tunnel.id, ingress: rules(context) }, undefined, 2) },
       container: {
         image: images.cloudflared,
         args: ["tunnel", "--config", "/config/config.yaml", "--metrics", `0.0.0.0:${connectorPort}`, "run"],

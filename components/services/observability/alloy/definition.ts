@@ -1,11 +1,9 @@
-import { defineService, taintsOf, type ServiceContext, type Workload } from "@isthmus/core";
-import { z } from "zod";
+import { defineService, fullName, taintsOf, type ServiceContext, type Workload } from "@isthmus/core";
 import { alerts } from "./alerts.ts";
 import { chartNotes } from "./chart-notes.ts";
 import { alloyRelease, port } from "./release.ts";
-
-const schema = z.strictObject({});
-type Args = z.output<typeof schema>;
+import { schema, type Args } from "./schema.ts";
+import { otlpPort } from "./traces.ts";
 
 /** Brings the logs of every node to the site's store. Facts: https://grafana.com/docs/alloy/latest/collect/logs-in-kubernetes/ */
 export const alloy = defineService<Args>({
@@ -13,9 +11,14 @@ export const alloy = defineService<Args>({
   summary:
     "Grafana Alloy reads the logs of every pod, and the journal of every node with that of k3s, and sends them to the store of logs.",
   schema,
-  requires: () => ["logs"],
-  provides: [],
-  alerts: () => alerts,
+  requires: ({ traces }) => (traces === true ? ["logs", "traces"] : ["logs"]),
+  provides: ["traces"],
+  notAdvised: ["traces"],
+  providing: ({ traces }) => (traces === true ? ["traces"] : []),
+  offers: ({ instance, namespace, args, needs }) =>
+    args.traces === true
+      ? { traces: { ...needs.get("traces"), otlp: `http://${fullName({ service: instance, namespace })}:${otlpPort}` } }
+      : {},
   footprint: (context) => ({ workloads: [collector(context)], podSecurity: "privileged" }),
   privileges: () => ({
     hostAccess: [
@@ -26,12 +29,13 @@ export const alloy = defineService<Args>({
       },
     ],
   }),
+  alerts: () => alerts,
   chartNotes,
   charts: (context) => [alloyRelease(context)],
   objects: () => [],
 });
 
-function collector({ instance, site }: ServiceContext<Args>): Workload {
+function collector({ instance, args, site }: ServiceContext<Args>): Workload {
   return {
     name: "collector",
     controller: "DaemonSet",
@@ -41,12 +45,18 @@ function collector({ instance, site }: ServiceContext<Args>): Workload {
     limits: { memory: "256Mi" },
     architectures: ["amd64", "arm64"],
     // Until the store is back it reads no further; files stay where they are.
-    uses: [{ capability: "logs", to: ["write"] }],
+    uses: [
+      { capability: "logs", to: ["write"] },
+      ...(args.traces === true ? [{ capability: "traces", to: [], without: "traces are dropped" } as const] : []),
+    ],
     reads: { kind: "nothing" },
     writes: { kind: "any" },
     restarts: { by: "itself", within: "2m" },
     runsOn: { required: [], preferred: [], tolerations: taintsOf(site.topology.nodes), spread: [] },
     reaches: [],
-    admits: [{ port, from: ["metrics"] }],
+    admits: [
+      { port, from: ["metrics"] },
+      ...(args.traces === true ? [{ port: otlpPort, from: ["traces"] } as const] : []),
+    ],
   };
 }

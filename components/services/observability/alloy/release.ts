@@ -1,6 +1,8 @@
 import type { ReleasePlan, ServiceContext } from "@isthmus/core";
 import { charts } from "../pins.ts";
 import { collecting } from "./configuration.ts";
+import type { Args } from "./schema.ts";
+import { otlpPort, relayingTraces } from "./traces.ts";
 
 export const port = 12_345;
 
@@ -9,7 +11,14 @@ const fromHost = [
   { name: "machine-id", path: "/etc/machine-id" },
 ];
 
-export function alloyRelease({ instance, namespace, site, needs }: ServiceContext<object>): ReleasePlan {
+export function alloyRelease({
+  instance,
+  namespace,
+  args: { traces = false },
+  site,
+  needs,
+}: ServiceContext<Args>): ReleasePlan {
+  const relaying = traces ? relayingTraces(needs.get("traces").otlp) : "";
   return {
     name: instance,
     namespace,
@@ -26,7 +35,8 @@ export function alloyRelease({ instance, namespace, site, needs }: ServiceContex
       // A changed configuration starts the pods anew.
       configReloader: { enabled: false },
       alloy: {
-        configMap: { content: collecting({ site: site.name, endpoint: needs.get("logs").endpoint }) },
+        configMap: { content: collecting({ site: site.name, endpoint: needs.get("logs").endpoint }) + relaying },
+        ...(traces ? { extraPorts: [{ name: "otlp-http", port: otlpPort, targetPort: otlpPort }] } : {}),
         enableReporting: false,
         mounts: {
           varlog: true,
@@ -42,6 +52,8 @@ export function alloyRelease({ instance, namespace, site, needs }: ServiceContex
           seccompProfile: { type: "RuntimeDefault" },
         },
       },
+      // Each knows the pods of its own node only.
+      ...(traces ? { service: { internalTrafficPolicy: "Local" } } : {}),
       controller: {
         podAnnotations: { "prometheus.io/scrape": "true", "prometheus.io/port": String(port) },
         volumes: {

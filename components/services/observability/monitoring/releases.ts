@@ -5,6 +5,7 @@ import { historyNames, ports } from "./history/names.ts";
 import { sidecarService, sidecarSpec } from "./history/sidecar.ts";
 import { people } from "./receivers.ts";
 import { grafanaUrl, monitoringNames, urlsOfAlerts, type MonitoringContext } from "./schema.ts";
+import { linksFromLogs, linksFromTraces } from "./trace-links.ts";
 import { configReloader, grafanaSidecar, stackPlaces, webhookJob } from "./workloads.ts";
 import { charts } from "../pins.ts";
 
@@ -134,14 +135,26 @@ function byMail({ host, port, from, user }: OfferOf<"mail">, { to, password }: {
 function dataSources({ instance, args, needs }: MonitoringContext): Values {
   const [logs, traces] = [needs.find("logs"), needs.find("traces")];
   const thanos = `http://${historyNames(instance).query}:${String(ports.http)}`;
+  const toTraces = traces?.query === undefined ? {} : { jsonData: linksFromLogs };
   const sources = [
     ...(args.history === undefined
       ? []
       : [{ name: "History", uid: "history", type: "prometheus", access: "proxy", url: thanos }]),
-    ...(logs === undefined ? [] : [{ name: "Logs", uid: "logs", type: "loki", access: "proxy", url: logs.endpoint }]),
+    ...(logs === undefined
+      ? []
+      : [{ name: "Logs", uid: "logs", type: "loki", access: "proxy", url: logs.endpoint, ...toTraces }]),
     ...(traces?.query === undefined
       ? []
-      : [{ name: "Traces", uid: "traces", type: traces.api ?? "tempo", access: "proxy", url: traces.query }]),
+      : [
+          {
+            name: "Traces",
+            uid: "traces",
+            type: traces.api ?? "tempo",
+            access: "proxy",
+            url: traces.query,
+            jsonData: linksFromTraces({ hasLogs: logs !== undefined }),
+          },
+        ]),
   ];
   return sources.length === 0 ? {} : { additionalDataSources: sources };
 }

@@ -1,4 +1,4 @@
-import { servingCertificate, type ObjectPlan } from "@isthmus/core";
+import { entryAddresses, servingCertificate, type ObjectPlan } from "@isthmus/core";
 import { secretsOf, serversOf } from "./names.ts";
 import type { Context } from "./schema.ts";
 
@@ -8,7 +8,29 @@ import type { Context } from "./schema.ts";
  */
 const lifetime = { duration: "43800h", renewBefore: "35040h" } as const;
 
-export const certificates = (context: Context): readonly ObjectPlan[] => [ofServers(context), ofTokens(context)];
+export const certificates = (context: Context): readonly ObjectPlan[] => [
+  ofServers(context),
+  ofTokens(context),
+  ...forReplicas(context),
+];
+
+/** In a Secret of its own, so that nginx restarts when replication is turned on, and nothing else does. */
+function forReplicas(context: Context): ObjectPlan[] {
+  const {
+    instance,
+    namespace,
+    args: { replication },
+  } = context;
+  if (replication === undefined) return [];
+  const plan = servingCertificate(context, {
+    id: "replication-certificate",
+    name: secretsOf(context).replicationTls,
+    servers: [{ service: instance, namespace }],
+    dnsNames: [replication.hostName],
+    ipAddresses: entryAddresses(replication.reach),
+  });
+  return [withSpec(plan, lifetime)];
+}
 
 function ofServers(context: Context): ObjectPlan {
   const { namespace } = context;

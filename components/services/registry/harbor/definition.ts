@@ -5,6 +5,7 @@ import { authoritiesSecret, bucketSecret, connectionsSecret, databasesInCache } 
 import { generatedKeys, keysSecret } from "./keys.ts";
 import { claimed, secretsOf } from "./names.ts";
 import { harborRelease } from "./release.ts";
+import { checkSource, replicationClaims, replicationExports, replicationObjects } from "./replication.ts";
 import { checkRobots, loginOf, passwordOf, puller, robotPasswords, robotsSecret } from "./robots.ts";
 import { schema, type Args, type Context } from "./schema.ts";
 import { harborSetUp } from "./set-up.ts";
@@ -17,9 +18,9 @@ export const harbor = defineService<Args>({
   summary: "Harbor is the site's own registry of container images.",
   schema,
   requires: () => ["certificates"],
-  claims,
+  claims: (context) => [...claims(context), ...replicationClaims(context)],
   provides: ["registry"],
-  check: checkRobots,
+  check: (context) => [...checkRobots(context), ...checkSource(context)],
   offers: (context) => ({
     registry: {
       host: context.args.hostName,
@@ -40,8 +41,10 @@ export const harbor = defineService<Args>({
     robotsSecret(context),
     authoritiesSecret(context),
     ...certificates(context),
+    ...replicationObjects(context),
     ...trivyObjects(context),
   ],
+  exports: replicationExports,
   setUp: harborSetUp,
   afterwards,
 });

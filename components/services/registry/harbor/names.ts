@@ -2,6 +2,7 @@ import type { Context } from "./schema.ts";
 
 /** Ids of what it claims. */
 export const claimed = ({ instance }: Pick<Context, "instance">) => ({
+  replication: `${instance}-replication`,
   route: instance,
   database: `${instance}-database`,
   cache: `${instance}-cache`,
@@ -16,6 +17,8 @@ export const secretsOf = ({ instance }: Pick<Context, "instance">) => ({
   authorities: `${instance}-authorities`,
   tls: `${instance}-tls`,
   tokens: `${instance}-tokens`,
+  source: `${instance}-source`,
+  replicationTls: `${instance}-replication-tls`,
   robots: `${instance}-robots`,
 });
 

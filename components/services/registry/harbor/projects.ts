@@ -1,5 +1,5 @@
 import { toMebibytes, type Bytes } from "@isthmus/core";
-import type { Args } from "./schema.ts";
+import { sourceSite, type Args } from "./schema.ts";
 import { upstreams } from "./upstreams.ts";
 
 /** https://github.com/goharbor/harbor/blob/v2.15.1/src/pkg/retention/policy/models.go: WithNDaysSinceLastPull is one of its own making. */
@@ -23,12 +23,13 @@ function rulesOf({ newest, pulledWithin }: { newest?: number | undefined; pulled
 const inBytes = (quota: Bytes | undefined): number => (quota === undefined ? -1 : toMebibytes(quota) * 2 ** 20);
 
 /** Four words each, as set-up.sh reads them. */
-export const projectWords = ({ projects }: Args): string[] =>
-  Object.entries(projects).flatMap(([name, { public: isPublic, quota, keep = {} }]) => [
+export const projectWords = (args: Args): string[] =>
+  Object.entries(args.projects).flatMap(([name, { public: isPublic, quota, keep = {} }]) => [
     name,
     String(isPublic),
     String(inBytes(quota)),
-    rulesOf(keep),
+    // A replica does not know when images were pushed or pulled at its source.
+    rulesOf(sourceSite(args) === undefined ? keep : {}),
   ]);
 
 /** Five words each. Nodes pull without a login, where only the site's own networks reach it. */

@@ -1,5 +1,6 @@
 import type { ReleasePlan, Values } from "@isthmus/core";
 import { charts } from "../pins.ts";
+import { certificates } from "./certificates.ts";
 import { environmentFrom, grantsOf } from "./connections.ts";
 import { keysKnownToAll, registryUser } from "./keys.ts";
 import { secretsOf } from "./names.ts";
@@ -11,7 +12,7 @@ import { controller, places } from "./workloads.ts";
 /** What the chart calls external is what it does not run itself: all that is kept is at other services. */
 export function harborRelease(context: Context): ReleasePlan {
   const { instance, namespace, args } = context;
-  const { keys, tls, tokens, authorities } = secretsOf(context);
+  const { keys, tls, tokens, authorities, replicationTls } = secretsOf(context);
   const environment = environmentFrom(context);
   const secretName = tls;
   // Of several one stays where nodes are drained.
@@ -22,14 +23,16 @@ export function harborRelease(context: Context): ReleasePlan {
     namespace,
     chart: charts.harbor,
     timeout: "15m",
-    after: ["keys", "connections", "bucket", "authorities", "certificate", "tokens"].map((id) => `object/${id}`),
+    after: ["keys", "connections", "bucket", "authorities", ...certificates(context).map(({ id }) => id)].map(
+      (id) => `object/${id}`,
+    ),
     values: {
       fullnameOverride: instance,
       externalURL: `https://${args.hostName}`,
       expose: {
         type: "clusterIP",
         clusterIP: { name: instance },
-        tls: { enabled: true, certSource: "secret", secret: { secretName } },
+        tls: { enabled: true, certSource: "secret", secret: { secretName: args.replication ? replicationTls : tls } },
       },
       internalTLS: {
         enabled: true,

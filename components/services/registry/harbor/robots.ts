@@ -1,7 +1,7 @@
 import { generated, joined, below, opaqueSecret, quote, type Finding, type ObjectPlan } from "@isthmus/core";
 import { defineRule } from "../rules.ts";
 import { secretsOf } from "./names.ts";
-import type { Args, Context } from "./schema.ts";
+import { sourceSite, type Args, type Context } from "./schema.ts";
 
 const projectMissingRule = defineRule({
   id: "registry-project-missing",
@@ -13,6 +13,8 @@ const projectMissingRule = defineRule({
 
 /** Whoever claims the registry pulls as this one. */
 export const puller = "isthmus";
+/** Replicas at other sites list and pull as this one. No declared robot can have an underscore in its name. */
+export const replicator = "isthmus_replica";
 /** Harbor calls robots so, which people log in as: `robot_name_prefix`, which the release keeps. */
 export const loginOf = (robot: string): string => `robot$${robot}`;
 
@@ -23,12 +25,14 @@ interface Robot {
   readonly push: boolean;
 }
 
-const robotsOf = ({ robots }: Args): readonly Robot[] => [
+const robotsOf = ({ robots, replication }: Args): readonly Robot[] => [
   { name: puller, projects: [], push: false },
+  ...(replication === undefined ? [] : [{ name: replicator, projects: [], push: false }]),
   ...Object.entries(robots).map(([name, robot]) => ({ name, ...robot })),
 ];
 
-const passwordName = ({ instance }: Pick<Context, "instance">, robot: string): string => `${instance}-robot-${robot}`;
+export const passwordName = ({ instance }: Pick<Context, "instance">, robot: string): string =>
+  `${instance}-robot-${robot}`;
 
 export const robotPasswords = (context: Pick<Context, "instance" | "args">): readonly string[] =>
   robotsOf(context.args).map(({ name }) => passwordName(context, name));
@@ -44,10 +48,22 @@ export const robotsSecret = (context: Context): ObjectPlan =>
     data: Object.fromEntries(robotsOf(context.args).map(({ name }) => [name, passwordOf(context, name)])),
   });
 
+/** What replication asks of its source's API: https://github.com/goharbor/harbor/blob/v2.15.1/src/pkg/reg/adapter/harbor/v2/client.go */
+const listing = [
+  ...["repository", "artifact", "tag"].map((resource) => ({ resource, action: "list" })),
+  { resource: "artifact", action: "read" },
+];
+
 /** Two words each, as set-up.sh reads them: a name, and what it may do. https://github.com/goharbor/harbor/blob/v2.15.1/src/common/rbac/const.go */
 export const robotWords = ({ args }: Pick<Context, "args">): string[] =>
   robotsOf(args).flatMap(({ name, projects, push }) => {
-    const access = ["pull", ...(push ? ["push"] : [])].map((action) => ({ resource: "repository", action }));
+    const access = [
+      ...["pull", ...(push && sourceSite(args) === undefined ? ["push"] : [])].map((action) => ({
+        resource: "repository",
+        action,
+      })),
+      ...(name === replicator ? listing : []),
+    ];
     const namespaces = projects.length === 0 ? ["*"] : projects;
     return [name, JSON.stringify(namespaces.map((namespace) => ({ kind: "project", namespace, access })))];
   });

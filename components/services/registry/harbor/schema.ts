@@ -1,4 +1,4 @@
-import { shapes, type ServiceContext } from "@isthmus/core";
+import { entryShape, shapes, type ServiceContext } from "@isthmus/core";
 import { z } from "zod";
 import { upstreams, type Upstream } from "./upstreams.ts";
 
@@ -36,59 +36,88 @@ const robot = z.strictObject({
 
 const names = Object.keys(upstreams) as [Upstream, ...Upstream[]];
 
-export const schema = z.strictObject({
-  hostName: shapes.hostName.describe(
-    "The name under which nodes and people reach it, such as registry.site-a.home.arpa. Names of images begin with it.",
-  ),
-  aliases: z
-    .array(shapes.hostName)
-    .min(1)
-    .optional()
-    .describe(
-      "Further names that lead to it, such as [registry.example.com], which several sites have in turn. Default: none.",
+export const schema = z
+  .strictObject({
+    hostName: shapes.hostName.describe(
+      "The name under which nodes and people reach it, such as registry.site-a.home.arpa. Names of images begin with it.",
     ),
-  exposure: z
-    .enum(["private", "public"])
-    .default("private")
-    .describe("Which ingress serves it. Default: private. It asks for a login either way, unless a project is public."),
-  members: z
-    .int()
-    .min(1)
-    .max(5)
-    .default(1)
-    .describe("How many of each of its servers run. Default: 1. They keep nothing: with 2, it goes on without a node."),
-  trivy: z
-    .boolean()
-    .default(false)
-    .describe(
-      "Whether Trivy looks for known vulnerabilities in images. Default: false. It takes 512Mi of memory and up to 5Gi of its node's disk.",
-    ),
-  caches: z
-    .array(z.enum(names))
-    .refine((all) => new Set(all).size === all.length, "each registry once")
-    .default(names)
-    .describe(
-      "Registries whose images it keeps once somebody pulled them through it, such as registry.site-a.home.arpa/docker.io/library/nginx. Default: all of these.",
-    ),
-  keepCached: shapes.days
-    .default("30d")
-    .describe("After how many days images of caches go that nobody pulls. Default: 30d."),
-  projects: z
-    .record(projectName("another name: a cache has this one"), project)
-    .default({})
-    .describe("Projects for images of your own, by their names. One that is taken out here stays. Default: none."),
-  robots: z
-    .record(shapes.name, robot)
-    .default({})
-    .describe(
-      "Accounts for programs, such as what builds images: they log in as robot$NAME, with a password of the Secret INSTANCE-robots. Default: none.",
-    ),
-  cleanUp: shapes.timeOfDay
-    .default("02:00")
-    .describe(
-      'When images go that are not kept, each day, in UTC. An hour later the bucket gets smaller. Default: "02:00".',
-    ),
-});
+    aliases: z
+      .array(shapes.hostName)
+      .min(1)
+      .optional()
+      .describe(
+        "Further names that lead to it, such as [registry.example.com], which several sites have in turn. Default: none.",
+      ),
+    exposure: z
+      .enum(["private", "public"])
+      .default("private")
+      .describe(
+        "Which ingress serves it. Default: private. It asks for a login either way, unless a project is public.",
+      ),
+    members: z
+      .int()
+      .min(1)
+      .max(5)
+      .default(1)
+      .describe(
+        "How many of each of its servers run. Default: 1. They keep nothing: with 2, it goes on without a node.",
+      ),
+    trivy: z
+      .boolean()
+      .default(false)
+      .describe(
+        "Whether Trivy looks for known vulnerabilities in images. Default: false. It takes 512Mi of memory and up to 5Gi of its node's disk.",
+      ),
+    caches: z
+      .array(z.enum(names))
+      .refine((all) => new Set(all).size === all.length, "each registry once")
+      .default(names)
+      .describe(
+        "Registries whose images it keeps once somebody pulled them through it, such as registry.site-a.home.arpa/docker.io/library/nginx. Default: all of these.",
+      ),
+    keepCached: shapes.days
+      .default("30d")
+      .describe("After how many days images of caches go that nobody pulls. Default: 30d."),
+    projects: z
+      .record(projectName("another name: a cache has this one"), project)
+      .default({})
+      .describe("Projects for images of your own, by their names. One that is taken out here stays. Default: none."),
+    robots: z
+      .record(shapes.name, robot)
+      .default({})
+      .describe(
+        "Accounts for programs, such as what builds images: they log in as robot$NAME, with a password of the Secret INSTANCE-robots. Default: none.",
+      ),
+    replication: z
+      .strictObject({
+        reach: entryShape,
+        hostName: shapes.hostName.describe(
+          "The name under which other sites reach it, such as images.site-a.home.arpa.",
+        ),
+      })
+      .optional()
+      .describe("Lets the Harbor of another site follow this one. Default: none can."),
+    follows: z
+      .strictObject({
+        site: shapes.name.describe("The site whose Harbor it copies its projects from, every five minutes."),
+        promoted: z.boolean().default(false).describe("Stops copying, and lets robots push here. Default: false."),
+      })
+      .optional()
+      .describe("Makes it a replica, to which no robot may push until it is promoted. Default: it is none."),
+    cleanUp: shapes.timeOfDay
+      .default("02:00")
+      .describe(
+        'When images go that are not kept, each day, in UTC. An hour later the bucket gets smaller. Default: "02:00".',
+      ),
+  })
+  .refine(({ follows, projects }) => follows === undefined || Object.keys(projects).length > 0, {
+    path: ["projects"],
+    error: "the projects that this replica copies",
+  });
 
 export type Args = z.output<typeof schema>;
 export type Context = ServiceContext<Args>;
+
+/** The site that it copies from, unless it was promoted. */
+export const sourceSite = ({ follows }: Args): string | undefined =>
+  follows?.promoted === false ? follows.site : undefined;

@@ -2,6 +2,7 @@ import { generated, type SetUp } from "@isthmus/core";
 import { loadScript } from "@isthmus/remote/script";
 import { secretsOf } from "./names.ts";
 import { cacheWords, projectWords } from "./projects.ts";
+import { replicationParameters, sourceChanges } from "./replication.ts";
 import { robotPasswords, robotWords } from "./robots.ts";
 import type { Context } from "./schema.ts";
 
@@ -31,8 +32,9 @@ export function harborSetUp(context: Context): SetUp {
       CLEAN_UP: dailyAt(args.cleanUp),
       // What went by then leaves the bucket.
       COLLECT: dailyAt(args.cleanUp, 1),
+      ...replicationParameters(context),
       WAIT_SECONDS: 300,
     },
-    again: robotPasswords(context).map((name) => generated(name, "fingerprint")),
+    again: [...robotPasswords(context).map((name) => generated(name, "fingerprint")), ...sourceChanges(context)],
   };
 }

@@ -1,8 +1,10 @@
-import { below, keptApart, together, without, type PodPlaces, type Workload } from "@isthmus/core";
+import { below, keptApart, keyText, together, without, type PodPlaces, type Workload } from "@isthmus/core";
 import type { Context } from "./schema.ts";
 
 /** It runs beside the registry, and deletes for it what garbage collection finds. */
 export const controller = { requests: { memory: "32Mi", cpu: "5m" }, limits: { memory: "256Mi" } } as const;
+
+export const minutesBetweenCopies = 5;
 
 export const labelsOf = ({ instance }: Pick<Context, "instance">, component: string) => ({
   app: "harbor",
@@ -12,6 +14,22 @@ export const labelsOf = ({ instance }: Pick<Context, "instance">, component: str
 
 /** What is served without a workload: pictures for people, work that waits, measurements. */
 const nothing = { reads: { kind: "nothing" }, writes: { kind: "nothing" } } as const;
+
+function copyOf({ args: { follows }, site, from }: Context): Pick<Workload, "follows"> {
+  if (follows === undefined) return {};
+  const at = below(from, "follows");
+  return {
+    follows: {
+      site: follows.site,
+      workload: "core",
+      newest: `${minutesBetweenCopies}m`,
+      leads: follows.promoted,
+      promotion: `set ${keyText(below(at, "promoted"))} to \`true\` at ${site.name}: docs/guide/registry.md#a-replica-at-another-site`,
+      inReturn: `let the Harbor of ${follows.site} follow this one, with follows: { site: ${site.name} } in its stack file`,
+      from: at,
+    },
+  };
+}
 
 export function workloads(context: Context): Workload[] {
   const { args, site, from } = context;
@@ -35,6 +53,7 @@ export function workloads(context: Context): Workload[] {
   return [
     {
       ...core,
+      ...copyOf(context),
       requests: { memory: "160Mi", cpu: "50m" },
       limits: { memory: "768Mi" },
       uses: [
@@ -57,7 +76,7 @@ export function workloads(context: Context): Workload[] {
       ...server("nginx", args.members),
       requests: { memory: "32Mi", cpu: "10m" },
       limits: { memory: "128Mi" },
-      admits: [{ port: 8443, from: [`ingress/${args.exposure}`] }],
+      admits: [{ port: 8443, from: [args.replication === undefined ? `ingress/${args.exposure}` : "anybody"] }],
     },
     {
       ...server("portal", args.members),

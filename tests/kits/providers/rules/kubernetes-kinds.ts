@@ -86,7 +86,7 @@ const BY_CHART: Readonly<Record<string, ChartCrds>> = {
   "system-upgrade-controller": { groups: ["upgrade.cattle.io"] },
   "tailscale-operator": { groups: ["tailscale.com"] },
   traefik: { groups: ["traefik.io", "hub.traefik.io"] },
-  "traefik-crds": { groups: ["traefik.io", "hub.traefik.io"] },
+  "traefik-crds": { groups: ["gateway.networking.k8s.io"], switches: [{ path: "gatewayAPI", otherwise: false }] },
   velero: { groups: ["velero.io"] },
 };
 

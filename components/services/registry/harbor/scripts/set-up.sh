@@ -114,6 +114,41 @@ read_passwords() {
   done < <(json_leaves <<<"$said")
 }
 
+# Needs nothing of the source, which may be lost. The policy is disabled, as Harbor deletes none that is running.
+stop_following() {
+  local id running
+  must 'to look for its replication' GET "replication/policies?q=name%3D$SOURCE"
+  id=$(leaf 0.id)
+  [ -n "$id" ] || return 0
+  must 'to disable its replication' PUT "replication/policies/$id" \
+    "{\"name\":\"$SOURCE\",\"enabled\":false,\"trigger\":{\"type\":\"manual\"},\"src_registry\":{\"id\":$(leaf 0.src_registry.id)}}"
+  must 'to look for a running replication' GET "replication/executions?policy_id=$id&status=InProgress"
+  running=$(leaf 0.id)
+  [ -z "$running" ] || must 'to stop the running replication' PUT "replication/executions/$running"
+}
+
+# upsert COLLECTION CREATE UPDATE: the entry that is named $SOURCE.
+upsert() {
+  must "to list $1" GET "$1?q=name%3D$SOURCE"
+  if [ -z "$(leaf 0.id)" ]; then made "$SOURCE" POST "$1" "$2"; else made "$SOURCE" PUT "$1/$(leaf 0.id)" "$3"; fi
+}
+
+follow() {
+  local policy
+  ANSWER=$(kube -n "$NAMESPACE" get secret "$SOURCE_SECRET" --ignore-not-found -o json) || return 1
+  if [ -z "$ANSWER" ]; then
+    say 'nothing is copied until the other site is linked'
+    return 0
+  fi
+  upsert registries "$(leaf data.create | base64 -d)" "$(leaf data.update | base64 -d)" || return 1
+  must 'to list registries' GET "registries?q=name%3D$SOURCE"
+  policy="{\"src_registry\":{\"id\":$(leaf 0.id)},${POLICY#'{'}"
+  upsert replication/policies "$policy" "$policy"
+}
+
+# Before any robot may push: a copy would overwrite what it pushed.
+[ -n "$POLICY" ] || stop_following
+
 step "make projects of $INSTANCE"
 for ((at = 0; at < ${#PROJECTS[@]}; at += 4)); do
   project "${PROJECTS[@]:at:4}" || fail "the project ${PROJECTS[at]} is not as it is declared" 'the line above names the cause'
@@ -139,4 +174,8 @@ cache() {
 step "make caches of $INSTANCE"
 failed=''
 for ((at = 0; at < ${#CACHES[@]}; at += 5)); do cache "${CACHES[@]:at:5}" || failed+=" ${CACHES[at]}"; done
+if [ -n "$POLICY" ]; then
+  step "set up replication to $INSTANCE"
+  follow || fail "$INSTANCE cannot follow the other site" 'the line above says why; run the same command again once the Harbor there answers'
+fi
 [ -z "$failed" ] || fail "there is no cache of$failed" 'the lines above say why; run the same command again once the site has internet and they answer'
