@@ -9,6 +9,7 @@ import {
   nvidiaDevicePlugin,
   own,
   pihole,
+  reloader,
 } from "@isthmus/apps";
 import type { Service } from "@isthmus/core";
 import { cloudnativePg, mariadb, minio, offsite, valkey } from "@isthmus/data";
@@ -28,7 +29,16 @@ import {
   serviceLb,
   traefik,
 } from "@isthmus/networking";
-import { alloy, loki, monitoring, probes, proxmoxExporter, smartctlExporter, tempo, upsExporter } from "@isthmus/observability";
+import {
+  alloy,
+  loki,
+  monitoring,
+  probes,
+  proxmoxExporter,
+  smartctlExporter,
+  tempo,
+  upsExporter,
+} from "@isthmus/observability";
 import { harbor } from "@isthmus/registry";
 import { externalSecrets, sealedSecrets, secretsStoreCsi, vault } from "@isthmus/secrets";
 import { localDisk, localPath, longhorn, nfs } from "@isthmus/storage";

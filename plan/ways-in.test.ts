@@ -46,6 +46,7 @@ describe("ingresses without an address on the site's network", () => {
     const overlay = { port: 30043 };
     for (const [args, why] of [
       [{ exposure: "private", overlay, allowedSources: ["10.0.0.0/8"] }, /hides the clients/],
+      [{ exposure: "private", authentication: { forwardTo: "https://sso.example.org" } }, /plainIngress/],
       [{ exposure: "private", overlay, address: "10.0.20.200" }, /at most one/],
       [{ exposure: "public", plainIngress: true, authentication: { forwardTo: "https://sso.example.org" } }, /bypass/],
     ] as const)

@@ -37,7 +37,7 @@ another-provider:
   expected:
   - rule: login-endpoints-missing
     file: Pulumi.home.yaml
-    line: 58
+    line: 59
     path: services.monitoring.grafana.login
     value: '"grafana.home.home.arpa"'
     problem: '"grafana.home.home.arpa" cannot log people in: the service that provides identity does not state where it is asked'

@@ -7,7 +7,7 @@ group-of-a-person:
   expected:
   - rule: login-names
     file: Pulumi.home.yaml
-    line: 50
+    line: 51
     path: services.authentik.users.ada.groups.1
     value: '"famliy"'
     problem: there is no group "famliy"
@@ -22,7 +22,7 @@ group-that-may-use-it:
   expected:
   - rule: login-names
     file: Pulumi.home.yaml
-    line: 52
+    line: 53
     path: services.authentik.access.photos-login.1
     value: '"friends"'
     problem: there is no group "friends"
@@ -37,7 +37,7 @@ login-of-nobody:
   expected:
   - rule: login-names
     file: Pulumi.home.yaml
-    line: 52
+    line: 53
     path: services.authentik.access.photos
     value: '"photos"'
     problem: there is no login "photos"
@@ -52,7 +52,7 @@ client-that-is-there:
   expected:
   - rule: login-names
     file: Pulumi.home.yaml
-    line: 54
+    line: 55
     path: services.authentik.applications.photos-login
     value: '"photos-login"'
     problem: '"photos-login" is already the login that photos claims'

@@ -67,4 +67,4 @@ registry:
     path: services.harbor.follows
     value: '"home"'
     problem: 'it is promoted, and the cluster at "home" does not follow it: both would be written'
-    fix: "let the Harbor of home follow this one, with follows: { site: cabin } in its stack file"
+    fix: "let the Harbor of home follow this one: its `follows` has to name cabin"

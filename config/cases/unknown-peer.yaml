@@ -86,4 +86,4 @@ registry-follows-itself:
     path: services.harbor.follows.site
     value: '"cabin"'
     problem: '"cabin" is not another site of the fleet'
-    fix: "write one of: home"
+    fix: "write `home`"

@@ -115,6 +115,7 @@ config:
       traefik-private:
         service: traefik
         exposure: private
+        plainIngress: false
         pool: private
         address: 10.0.20.200
         # Longhorn's UI has no login of its own.

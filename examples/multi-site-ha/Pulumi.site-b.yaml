@@ -74,7 +74,11 @@ config:
       registries:
         # This site's Harbor, then the other one's, then GitHub itself.
         mirrors: { ghcr.io: ["https://registry.site-b.example.com", "https://registry.site-a.example.com"] }
-        rewrites: { ghcr.io: { ^(.*)$: github/$1 } }
+        rewrites: { ghcr.io: { ^(.*)$: ghcr.io/$1 } }
+        # Copy the passwords from each site's Secret harbor-robots once Harbor runs; until then, nodes fall back to ghcr.io.
+        logins:
+          registry.site-a.example.com: { username: robot$nodes, password: registryPasswordA }
+          registry.site-b.example.com: { username: robot$nodes, password: registryPasswordB }
     # The router knows what its DHCP server calls everything else.
     forwards: { lan.site-b.home.arpa: [10.1.20.1] }
     services:
@@ -183,43 +187,22 @@ config:
       valkey: {}
       argocd:
         service: argo-cd
+        use: { cache: valkey }
         hostName: argocd.site-b.example.com
         exposure: public
         repositories: { apps: { url: "https://github.com/example/k8s-apps.git", layers: [apps] } }
 
+      harbor-cache: { service: valkey }
       harbor:
-        service: own
-        chart: { name: harbor, version: 1.19.1, repository: "https://helm.goharbor.io" }
-        admit: []
-        claims:
-          database: { postgres: { database: registry } }
-          web:
-            {
-              ingress/public:
-                {
-                  host: registry.site-b.example.com,
-                  aliases: [registry.example.com],
-                  hasLogin: true,
-                  backend: { service: harbor, port: 80 },
-                },
-            }
-        secrets: { harbor: { HARBOR_ADMIN_PASSWORD: harborPassword, secretKey: harborKey } }
-        values:
-          harbor:
-            externalURL: https://registry.site-b.example.com
-            expose: { type: clusterIP, tls: { enabled: false } }
-            existingSecretAdminPassword: harbor
-            existingSecretSecretKey: harbor
-            persistence: { persistentVolumeClaim: { registry: { size: 100Gi } } }
-            database:
-              type: external
-              external:
-                host: main-rw.cloudnative-pg.svc
-                username: registry
-                coreDatabase: registry
-                existingSecret: harbor-database
-                sslmode: require
-      registry-of-github: { service: own, namespace: harbor, manifests: apps/registry-of-github.yaml }
+        use: { cache: harbor-cache }
+        hostName: registry.site-b.example.com
+        aliases: [registry.example.com]
+        exposure: public
+        caches: [ghcr.io]
+        projects: { apps: { quota: 100Gi } }
+        robots: { ci: { projects: [apps], push: true }, nodes: {} }
+        replication: { reach: { network: overlay, port: 30050 }, hostName: images.site-b.home.arpa }
+        follows: { site: site-a }
     promises:
       kubernetes: [node, host, link]
       vault: [node, link]

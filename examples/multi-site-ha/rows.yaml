@@ -40,7 +40,7 @@ traefik:
     - site-b: services.monitoring.grafana
     - site-b: services.loki.claims.web
     - site-b: services.argocd
-    - site-b: services.harbor.claims.web
+    - site-b: services.harbor
   needs: [cert-manager]
 cert-manager:
   says: Let's Encrypt for each cluster
@@ -62,7 +62,7 @@ servicelb:
     - site-b: services.monitoring.grafana
     - site-b: services.loki.claims.web
     - site-b: services.argocd
-    - site-b: services.harbor.claims.web
+    - site-b: services.harbor
   needs: [cert-manager]
 cni:
   says: Flannel or Calico
@@ -91,16 +91,15 @@ harbor:
   says: "Harbor, the first at site A, a mirror at site B"
   shows: >-
     sites."site-a".releases[?chart=='harbor'] && sites."site-b".releases[?chart=='harbor'] &&
-    (sites."site-a".objects[?service=='registry-to-site-b' && manifest.kind=='ConfigMap'].manifest.data."ensure.sh" |
-    [?contains(@, 'replication/policies') && contains(@, 'registry.site-b.example.com')])
-  from: [site-a: services.registry-to-site-b]
+    sites."site-b".objects[?manifest.metadata.name=='harbor-source']
+  from: [site-b: services.harbor.follows]
 harbor-promotion:
   says: the mirror becomes the first by hand
   shows: sites.*.dnsRecords[] | [?name=='registry.example.com']
   from:
     - fleet: names
-    - site-a: services.harbor.claims.web.ingress/public.aliases
-    - site-b: services.harbor.claims.web.ingress/public.aliases
+    - site-a: services.harbor.aliases
+    - site-b: services.harbor.aliases
 registry-fallback:
   says: ghcr.io as the last resort
   shows: >-
@@ -115,8 +114,8 @@ registry-vip:
     sites."site-b".objects[?manifest.kind=='Certificate' && contains(manifest.spec.dnsNames, 'registry.example.com')]
   from:
     - fleet: names
-    - site-a: services.harbor.claims.web.ingress/public.aliases
-    - site-b: services.harbor.claims.web.ingress/public.aliases
+    - site-a: services.harbor.aliases
+    - site-b: services.harbor.aliases
   differs: A name follows the active site, by one word in Pulumi.yaml. No address can stand in two homes' networks.
 prometheus:
   says: Prometheus in each cluster
@@ -221,8 +220,9 @@ network-policies:
   from: [{ site-a: services.prober.admit, instead: anybody }]
 sops:
   says: SOPS for secrets in Git
-  shows: sites.*.secrets[] | [?name=='harborPassword' && present]
+  shows: sites.*.secrets[] | [?name=='registryPasswordA' && present]
   from: [site-a: secretsFile, site-b: secretsFile]
+  needs: [registry-fallback, hosts-file]
 scenarios:
   says: "what happens when a site is cut off, when it is lost, when the link flaps, and when all is reached again"
   shows: >-
@@ -248,7 +248,7 @@ budgets:
   waits-for: the link's bandwidth in the budget
 disks:
   says: "MinIO 4 x 100 GB, Prometheus 50 GB, registry 100 GB a site"
-  waits-for: volumes of charts in the budget
+  waits-for: the registry's quota in the budget of its object store
 alert-split-brain:
   says: alerts on a split brain
   shows: sites."site-b".objects[?manifest.kind=='PrometheusRule'].manifest.spec.groups[].rules[] | [?alert=='DatabaseWrittenTwice']

@@ -54,7 +54,8 @@ export type Encryption = "tls" | "redirected" | "none";
 
 /** How a route is spoken to. */
 export function encryptionOf(route: Route, stack: StackView): Encryption {
-  const { object, hosts } = route;
+  const { object, hosts, listensOverTls = false } = route;
+  if (listensOverTls) return "tls";
   const { tls } = recordAt(object.props, "spec");
   if (Array.isArray(tls) ? coversAll(tls, hosts) : tls !== undefined && tls !== null) return "tls";
   const annotation = "traefik.ingress.kubernetes.io/router.tls";

@@ -28,6 +28,8 @@ export interface Route extends Way {
   readonly certificates: readonly string[];
   /** Bare TCP or UDP: nobody reads there who somebody is. */
   readonly isBare: boolean;
+  /** All listeners of its only Gateway speak TLS. */
+  readonly listensOverTls?: boolean;
   readonly object: PolicyResource;
 }
 
@@ -55,7 +57,10 @@ export const hasRoutes = (object: PolicyResource): boolean => readerOf(object) !
 /** The routes that an object describes, in the forms of Ingress, Traefik and Gateway API. */
 export const routesOf: Reader = (object, stack) => readerOf(object)?.(object, stack) ?? [];
 
-type Parts = Pick<Route, "at" | "spec" | "hosts" | "className" | "backends" | "middlewares" | "certificates"> & {
+type Parts = Pick<
+  Route,
+  "at" | "spec" | "hosts" | "className" | "backends" | "middlewares" | "certificates" | "listensOverTls"
+> & {
   readonly isBare?: boolean;
 };
 
@@ -129,7 +134,7 @@ function ingressRoutes(object: PolicyResource): readonly Route[] {
 function gatewayRoutes(object: PolicyResource, stack: StackView): readonly Route[] {
   const { spec } = object.props;
   const namespace = namespaceOf(object);
-  const [parent] = recordsAt(spec, "parentRefs");
+  const [parent, ...others] = recordsAt(spec, "parentRefs");
   const gateway = stack
     .ofKind("Gateway")
     .find(
@@ -137,7 +142,8 @@ function gatewayRoutes(object: PolicyResource, stack: StackView): readonly Route
         textAt(one.props, "metadata", "name") === textAt(parent, "name") &&
         namespaceOf(one) === (textAt(parent, "namespace") ?? namespace),
     );
-  const certificates = recordsAt(gateway?.props, "spec", "listeners")
+  const listeners = recordsAt(gateway?.props, "spec", "listeners");
+  const certificates = listeners
     .flatMap((listener) => recordsAt(listener, "tls", "certificateRefs"))
     .map(
       (one) => `${textAt(one, "namespace") ?? textAt(parent, "namespace") ?? namespace}/${textAt(one, "name") ?? ""}`,
@@ -155,6 +161,8 @@ function gatewayRoutes(object: PolicyResource, stack: StackView): readonly Route
         .filter((filter) => textAt(filter, "extensionRef", "kind") === "Middleware")
         .map((filter) => `${namespace}/${textAt(filter, "extensionRef", "name") ?? ""}`),
       certificates,
+      listensOverTls:
+        others.length === 0 && listeners.length > 0 && listeners.every(({ protocol }) => protocol === "HTTPS"),
       isBare: !["HTTPRoute", "GRPCRoute"].includes(kubernetesKind(object) ?? ""),
     }),
   );

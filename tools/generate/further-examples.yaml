@@ -145,6 +145,7 @@ services:
   traefik:
     replicas: 3
     allowedSources: [10.0.0.0/8]
+    plainIngress: false
     authentication: { forwardTo: "http://authentik-server.authentik.svc/outpost.goauthentik.io/auth/traefik" }
     namespace: ingress
     use: { certificates: cert-manager }

@@ -1,17 +1,17 @@
-harborPassword: ENC[AES256_GCM,data:pu9AtevUr0M4lQ==,iv:irlIQ7YtvtHEcpV2FwRbwZpvTfrW6gVO2iJmPVXh32c=,tag:ZfJ2w0goSKNS6KTo2zchMw==,type:str]
-harborKey: ENC[AES256_GCM,data:fCzMISC+/ZAyNw==,iv:0X/0RRF6BCH7HXRBeoKehh5E3DMPZINNRHX/PUbbPtU=,tag:a1VyH/3qGK945LS/EUYNYg==,type:str]
+registryPasswordA: ENC[AES256_GCM,data:gjF0nfdfYm6CgA==,iv:yNxXTgoY9qJ/HZflGmWBwJIBBX66hjuIKIxEoBNzJXo=,tag:v86poey6CTeO/0dEar412A==,type:str]
+registryPasswordB: ENC[AES256_GCM,data:KHjw0IWAsL869Q==,iv:P44LcrWkzCznQVkSr4w/hWu+eyBcpy/jm290XJHOcuY=,tag:wD6RgbYF0S2DzqA5U/fkKw==,type:str]
 sops:
   age:
-    - enc: |
+    - recipient: age1p2q5a8c3zc5vgezn7jyg8d33lwgjhyxcdvgfeevmdsg2wyu7egjs8a4kal
+      enc: |
         -----BEGIN AGE ENCRYPTED FILE-----
-        YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSB4MXlEYXBmbnRLdEd0dmw3
-        T0toOW5yOEdxRUxnWm5FaWlLOFhQRncrMmhnCnVXMnplOXgxQU1KMmNWWjZKMDJN
-        U0R5VWNvb0s2VFJ3UGl3VUk1MGlOVzgKLS0tIHZrVUVLTVlPVUhOTjgzR3pranJn
-        Q0F4cGdMUzF5Nndab1FoQjJFMWh3OHcK+O6vuBAkpbRK4dfNNAmR76tSw3w3rIOk
-        iRI0l+ecwt8zDitO/KF86kTR1WAj9NqvROxjVDeEiKKxc4FRia6KoQ==
+        YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSAvMmJUbFBqSXVFRnBaQWxK
+        bzlsQ2U3M2p1T3psK3kxc3c3dlA0UlprWnlZCitXdFdDcFg3M08yT3U1aEpLdGlB
+        OEgvTnhUTHlpdHd6bjdrZDVKOG1keGsKLS0tIEFNZUhER0lFZnlQNkRuWEcyblBK
+        NElmd2IwYUlCWUhaWWdDNFNwNlFKWEkKh0eqngRk8aaxl7nFDRb7Ac3TZiSnE3gH
+        e5orB2esDZmkDSCXJWkF615QpAmOeBANXR3TL+AervnC4EJsG/h8Mw==
         -----END AGE ENCRYPTED FILE-----
-      recipient: age1p2q5a8c3zc5vgezn7jyg8d33lwgjhyxcdvgfeevmdsg2wyu7egjs8a4kal
-  lastmodified: "2026-12-24T07:19:40Z"
-  mac: ENC[AES256_GCM,data:iGBk8ZdYuQIWRfFhmNETuZQAlOBFKktf+y2YV/9HNF7zOMuEFAXi1TsRx5n/E0Y7CDSxtq4Pe3u/M3gX5Ly5O494Rtoez6FvN5/uA2okS6bVcQZl75ilYcSg7OiDuVAQqDLKBBAbCVuw+c7tUbd0FeP8GYKv2wkwzZrjRNJ3ecY=,iv:DlgCe85fv3KdfsQ/s5nxOZFaVy861dzUJB98xkmR+4s=,tag:s/lfWL4lO4Il1rQ2+21kRw==,type:str]
+  lastmodified: "2026-12-25T02:12:56Z"
+  mac: ENC[AES256_GCM,data:XKLf3J49HnP6dZrIlyRDMQQnLxA17bCJH1O4gW03FKYgPm6yTrKEGkpkIf88nhqSFmLPAKvNUbe+jlB+CDnkKA1ubDAqkafG/6acQoXPYBbsfTMWQ/jQLVdMm+tCkSJJ3rW/wpsOG8URkuqevrypHrql9h8obqnkgVgTIqLWPnA=,iv:HZ1ikMor/HL5mRy1nNsuLnA/+DO/YuJyy+BWNEGHJ9k=,tag:FWsYp7uLIUNLH+HD0jpzRA==,type:str]
   unencrypted_suffix: _unencrypted
-  version: 3.13.3
+  version: 3.12.2

@@ -1,17 +1,17 @@
-harborPassword: ENC[AES256_GCM,data:M+ebDj1LGrI7tg==,iv:CXhwXDsg5Kr93fKoF652VCsaO294U3gWDTSFlUjPhuw=,tag:MIN5V5jH9D/5cpU1LdsmUw==,type:str]
-harborKey: ENC[AES256_GCM,data:+d0ZhshARvxHEw==,iv:Qe9XaxN0erVSi6wAMAvdsPPDYUOGJC8BN3tYlLOxSJM=,tag:PjRStwyk0iecqtbiyDLwUw==,type:str]
+registryPasswordA: ENC[AES256_GCM,data:OSqcbUEHxZ1Ktg==,iv:YjGP/XtoRoaSz/Y2iRRnxTwhW8RqlF0ksZSIcfM+6mU=,tag:rhjRAXOwuV8GKyL64jf5iQ==,type:str]
+registryPasswordB: ENC[AES256_GCM,data:F9b5r0lqRh3dIA==,iv:7vyH/b02HMTNeWXpXiJuV4klJQL/OhKpKq8uu7vMbNM=,tag:u6sh25qR6Z34EW8eUFOEZA==,type:str]
 sops:
   age:
-    - enc: |
+    - recipient: age1p2q5a8c3zc5vgezn7jyg8d33lwgjhyxcdvgfeevmdsg2wyu7egjs8a4kal
+      enc: |
         -----BEGIN AGE ENCRYPTED FILE-----
-        YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSBHaTJsbWhWMVFvVGNXdWpt
-        Vzd5RnVGOVVuUTBvZFlvdFpWWUc0ZzVuaVFjClRCM29HUXl4VGpUMW5aakt0Yk9U
-        YW5zcXI4RWxnaHRGRi9GTW5WNnRLZk0KLS0tIDNVS1F1QW4rTGIrM3ZDRUxzQldR
-        MUxtdFlwbEY3d0dRcTR4S21VeWt4aVEKycq1fCwQwNN6a3spnLmEtjBmE5eiXgjK
-        5encj7TSpgjhwApQxgYymd2FY6Lme/C3IRtH/N3ibxdxFS53unD52Q==
+        YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSBIOTNLL3AvUFh4UW9LL3py
+        MzQyWWxpZWdaUXp1WUJHMmh0M0V1L0R0MEhjCkdFdGk2bi9IZ2F0dHhwNDFWMUdk
+        R3RSVW1KaTR5U1ExMDFXOFI5VlNVOU0KLS0tICs3NTBHM3NuMDFQQ3E0WjQxN0c0
+        b3dheEwzUFZiUVpicHRpdjQxTHdrU2sKblW6eDCGlB/42Xg6k7Yacoq3V+xzs9XF
+        35x9848A88J8E85Zaf60MOi59NB3PjxkSbxg6jnzs2h/SvEK+5LIpg==
         -----END AGE ENCRYPTED FILE-----
-      recipient: age1p2q5a8c3zc5vgezn7jyg8d33lwgjhyxcdvgfeevmdsg2wyu7egjs8a4kal
-  lastmodified: "2026-12-24T07:19:40Z"
-  mac: ENC[AES256_GCM,data:SBkVmN8sKP6r+xoz9iVdrWGL4XxesIqjq9b6ICVTF3IwtIR5W5ravAAd4ahAJDFKnncd6UK/XUmLefkA7FfjRnOF6EEKFN4kRjvumWmjPYR7O/xdF+lIgC7cI1WKhlJCSsrcNErowEyWkA94vWPVhXaLWHoc0hY5VmItt58DWH0=,iv:mHYAldIrg6NK3zIe6ltsEFvj4JGe+sc+doWefmJRDc4=,tag:Ieb2WJpDec/mRYQR32e5Ww==,type:str]
+  lastmodified: "2026-12-25T02:12:57Z"
+  mac: ENC[AES256_GCM,data:JWGpVKhKWw1vma/b3XIcDNpB0ctod8RWHYBiQkQQVqHXVbQpLbOBoyndzBI0RsAe+BenJyiDjd5NACsYQcin6CsjPmDz3XT+ne3hE7H/ItNJgReQZFDZVIfG0bmkcqxDImBgRyLgwEbgDgfAxgPpCqV5RGUDRmGgoOZB2lx/BJM=,iv:dCRL/XZREvN8S0kDpft+iIMsLeTQCxXWIx/yItlc0yc=,tag:N+MzdHFcKYR1Vi0Ztpj3Eg==,type:str]
   unencrypted_suffix: _unencrypted
-  version: 3.13.3
+  version: 3.12.2

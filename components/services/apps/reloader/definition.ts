@@ -1,6 +1,5 @@
 import {
   below,
-  confined,
   defineService,
   quote,
   shapes,
@@ -90,7 +89,7 @@ const release = ({ instance, namespace, args }: Context): ReleasePlan => ({
       reloadOnCreate: true,
       readOnlyRootFileSystem: true,
       deployment: {
-        containerSecurityContext: confined,
+        containerSecurityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
         pod: { annotations: { "prometheus.io/scrape": "true", "prometheus.io/port": String(port) } },
       },
     },

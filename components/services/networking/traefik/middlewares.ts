@@ -1,6 +1,6 @@
 import { opaqueSecret, secret, unique, type ObjectPlan, type Values } from "@isthmus/core";
 import { apiVersion, inClass, installed } from "./names.ts";
-import { forwardsLogin, servesUnclaimed, usualRateLimit, type Context, type TraefikArgs } from "./schema.ts";
+import { forwardsLogin, guardsUnclaimed, usualRateLimit, type Context, type TraefikArgs } from "./schema.ts";
 
 interface Middleware {
   /** The last part of its name. */
@@ -64,7 +64,7 @@ const usersSecret = (instance: string): string => `${instance}-users`;
 /** What every HTTPS request passes, whoever wrote its route. Claimed routes keep their own chain, so no change leaves them open for a moment. */
 function entryChain(context: Context): Middleware[] {
   const { instance, args } = context;
-  const guards = servesUnclaimed(args) ? chainOf(context, { hasLogin: true }) : [];
+  const guards = guardsUnclaimed(args) ? chainOf(context, { hasLogin: true }) : [];
   return [
     // Cloudflare sends plain HTTP requests down the tunnel, too.
     ...(args.tunnel === undefined
@@ -84,7 +84,7 @@ export const entryMiddlewares = (context: Context): readonly string[] =>
 
 /** The chain in each namespace with routes, and in its own where Ingress objects may refer to it; and that of the entry point. */
 export function middlewareObjects(context: Context, routed: readonly string[]): ObjectPlan[] {
-  const namespaces = unique([...routed, ...(servesUnclaimed(context.args) ? [context.namespace] : [])]);
+  const namespaces = unique([...routed, ...(guardsUnclaimed(context.args) ? [context.namespace] : [])]);
   return [
     ...namespaces.flatMap((namespace) => [
       ...users(context, namespace),

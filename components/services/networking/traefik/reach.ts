@@ -10,7 +10,7 @@ import {
 import { entryMiddlewares } from "./middlewares.ts";
 import { classOf } from "./names.ts";
 import { capability } from "./routes.ts";
-import { servesUnclaimed, type Context, type TraefikArgs } from "./schema.ts";
+import { guardsUnclaimed, type Context, type TraefikArgs } from "./schema.ts";
 
 /** Clients reach an instance in one of three ways: at an address of the load balancer, at a node port on the overlay, or through a tunnel. */
 export function claims({ instance: id, args, site, from }: ClaimContext<TraefikArgs>): Claim[] {
@@ -28,7 +28,7 @@ export const offers = (context: Context): Offers => ({
   [capability(context.args.exposure)]: {
     className: classOf(context),
     ...reachedAt(context),
-    ...(servesUnclaimed(context.args) ? { middlewares: entryMiddlewares(context) } : {}),
+    ...(guardsUnclaimed(context.args) ? { middlewares: entryMiddlewares(context) } : {}),
   },
 });
 

@@ -5,12 +5,10 @@ import { gatewayProvider, gatewayValues } from "./gateway.ts";
 import { entryMiddlewares } from "./middlewares.ts";
 import { isBalanced, serviceValues } from "./reach.ts";
 import { namespacesOf } from "./routes.ts";
-import { servesUnclaimed, type Context, type TraefikArgs } from "./schema.ts";
+import { servesIngress, guardsUnclaimed, type Context, type TraefikArgs } from "./schema.ts";
 
 /** Otherwise it reads Secrets only where its claimed routes lead. */
-export const watchesCluster = (args: TraefikArgs): boolean => args.exposure === "private" || servesUnclaimed(args);
-
-const servesIngress = ({ plainIngress, exposure }: TraefikArgs): boolean => plainIngress ?? exposure === "private";
+export const watchesCluster = (args: TraefikArgs): boolean => args.exposure === "private" || guardsUnclaimed(args);
 
 const otherNamespaces = (context: Context): readonly string[] =>
   namespacesOf(context).filter((one) => one !== context.namespace);
@@ -105,7 +103,7 @@ function ports(context: Context): Values {
     websecure: {
       http: { tls: { enabled: true }, ...(middlewares.length === 0 ? {} : { middlewares }) },
       // A route that names no entry point would be on the unprotected ones, too.
-      ...(servesUnclaimed(args) || answersChallenges(context) ? { asDefault: true } : {}),
+      ...(guardsUnclaimed(args) || answersChallenges(context) ? { asDefault: true } : {}),
       ...(args.overlay && { nodePort: args.overlay.port }),
       // Of all pods, its NetworkPolicy admits only those of its own namespace: cloudflared.
       ...(args.tunnel && { forwardedHeaders: { trustedIPs: [site.kubernetes.podCidr] } }),

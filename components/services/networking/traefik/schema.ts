@@ -87,7 +87,7 @@ export const settings = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      "true: serve Ingress objects of its class from all namespaces, behind its allowed sources, rate limit and basic authentication. false: serve none. Default: a public instance serves none, a private one serves them without these protections.",
+      "true: serve Ingress objects of its class from all namespaces, behind its allowed sources, rate limit and basic authentication. false: serve none. Default: a private instance serves them, a public one does not. A private instance with forwardTo must state it.",
     ),
   gateway: z
     .strictObject({
@@ -113,9 +113,14 @@ export type TraefikArgs = z.infer<typeof settings>;
 /** `bundled`: k3s installs it, and we only configure it. */
 export type Context = ServiceContext<TraefikArgs> & { readonly bundled?: true };
 
-/** Whether it serves routes that nobody claimed. Its protections are then attached to the entry point, too. */
-export const servesUnclaimed = ({ plainIngress, gateway }: TraefikArgs): boolean =>
-  plainIngress === true || gateway !== undefined;
+export const servesIngress = ({ plainIngress, exposure }: TraefikArgs): boolean =>
+  plainIngress ?? exposure === "private";
+
+/** Whether its entry point has to protect routes that nobody claimed: because it was asked to serve them, or does so by default and restricts its clients. */
+export function guardsUnclaimed(args: TraefikArgs): boolean {
+  const restricts = (args.allowedSources ?? args.rateLimit) !== undefined || typeof args.authentication === "object";
+  return args.plainIngress === true || args.gateway !== undefined || (servesIngress(args) && restricts);
+}
 
 export const forwardsLogin = ({ authentication }: TraefikArgs): boolean =>
   typeof authentication === "object" && "forwardTo" in authentication;
@@ -137,9 +142,13 @@ export const traefikSchema = settings
     "overlay without allowedSources and rateLimit: a node port hides the clients' addresses",
   )
   .refine(
-    (args) => args.exposure === "private" || !servesUnclaimed(args) || !forwardsLogin(args),
+    (args) => args.exposure === "private" || !guardsUnclaimed(args) || !forwardsLogin(args),
     "a public instance with forwardTo, or one with plainIngress or gateway: their routes would bypass the login",
-  );
+  )
+  .refine((args) => args.exposure === "public" || !forwardsLogin(args) || args.plainIngress !== undefined, {
+    path: ["plainIngress"],
+    error: "`false`, or to `true` if Ingress objects may bypass the login: forwardTo applies to claimed routes only",
+  });
 
 /** What every client address may ask for where the arguments say nothing. */
 export const usualRateLimit = { average: 100, burst: 200 } as const;

@@ -48,6 +48,13 @@ const rules = (args: Values, changes?: ContextOptions): string[] =>
   (traefik.check?.(contextOf(traefik, options(args, changes))) ?? []).map(({ rule }) => rule);
 
 describe("traefik", () => {
+  it("applies a private instance's restrictions to the Ingress objects that it serves by default", () => {
+    const atEntry = (args: Values) =>
+      String(getAt(values({ ...privateArgs, ...args }), "ports.websecure.http.middlewares"));
+    assert.match(atEntry({ allowedSources: ["10.0.0.0/8"] }), /entry-allowed-sources/);
+    assert.match(atEntry({ authentication: { users: "staff" } }), /entry-authentication/);
+  });
+
   it("reads Secrets where its routes lead and nowhere else, where the internet reaches it", () => {
     const [open] = traefik.charts(contextOf(traefik, options(publicArgs)));
     assert.equal(getAt(open!.values, "rbac.namespaced"), true);

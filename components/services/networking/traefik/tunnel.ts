@@ -1,7 +1,7 @@
 import { hostsOfRoute, opaqueSecret, plainServer, secret, type ObjectPlan, type Values } from "@isthmus/core";
 import { images } from "../pins.ts";
 import { routesOf } from "./routes.ts";
-import { servesUnclaimed, type Context } from "./schema.ts";
+import { guardsUnclaimed, type Context } from "./schema.ts";
 
 /** Metrics and readiness. */
 export const connectorPort = 2000;
@@ -18,7 +18,7 @@ function rules(context: Context): Values[] {
     ...routesOf(context)
       .flatMap(hostsOfRoute)
       .map((hostname) => ({ hostname, service, originRequest: { originServerName: hostname } })),
-    servesUnclaimed(context.args)
+    guardsUnclaimed(context.args)
       ? { service, originRequest: { matchSNItoHost: true } }
       : { service: "http_status:404" },
   ];

@@ -91,6 +91,7 @@ const release = ({ instance, namespace, needs }: ServiceContext<unknown>): Relea
     rbac: { create: false },
     serviceMonitor: {
       enabled: true,
+      namespace,
       extraLabels: needs.get("metrics").scrapeLabels,
       relabelings: [{ sourceLabels: ["__meta_kubernetes_pod_node_name"], targetLabel: "node" }],
     },

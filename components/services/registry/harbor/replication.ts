@@ -57,7 +57,7 @@ export function replicationExports(context: Context): Partial<SiteExports> {
 export function checkSource({ args: { follows }, site, from }: Context): Finding[] {
   const others = site.peers.map(({ name }) => name);
   if (follows === undefined || others.includes(follows.site)) return [];
-  const fix = others.length === 0 ? "remove `follows`" : `write one of: ${others.join(", ")}`;
+  const fix = others.length === 0 ? "remove `follows`" : `write ${others.map((name) => `\`${name}\``).join(" or ")}`;
   return [
     {
       rule: unknownPeerRule.id,

@@ -25,7 +25,7 @@ function copyOf({ args: { follows }, site, from }: Context): Pick<Workload, "fol
       newest: `${minutesBetweenCopies}m`,
       leads: follows.promoted,
       promotion: `set ${keyText(below(at, "promoted"))} to \`true\` at ${site.name}: docs/guide/registry.md#a-replica-at-another-site`,
-      inReturn: `let the Harbor of ${follows.site} follow this one, with follows: { site: ${site.name} } in its stack file`,
+      inReturn: `let the Harbor of ${follows.site} follow this one: its \`follows\` has to name ${site.name}`,
       from: at,
     },
   };
