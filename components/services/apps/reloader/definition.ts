@@ -54,7 +54,7 @@ export const reloader = defineService<Args>({
       subject: instance,
       in: where,
       may: ["read Secrets", "write workloads"],
-      why: "it watches Secrets, and restarts pods by annotating their template",
+      why: "it watches Secrets, and restarts pods by changing their template",
     })),
   }),
   charts: (context) => [release(context)],
@@ -83,8 +83,8 @@ const release = ({ instance, namespace, args }: Context): ReleasePlan => ({
     reloader: {
       watchGlobally: false,
       namespaces: args.namespaces,
-      // The default adds a variable to containers that Pulumi owns.
-      reloadStrategy: "annotations",
+      // Only this strategy compares a hash: with annotations, each start of Reloader could restart applications.
+      reloadStrategy: "env-vars",
       // Pulumi replaces a Secret whose data changes.
       reloadOnCreate: true,
       readOnlyRootFileSystem: true,

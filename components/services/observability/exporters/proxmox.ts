@@ -1,4 +1,5 @@
 import {
+  alertsWithRunbook,
   defineService,
   opaqueSecret,
   plainServer,
@@ -10,7 +11,6 @@ import {
 } from "@isthmus/core";
 import { z } from "zod";
 import { images } from "../pins.ts";
-import { alertsWithRunbook } from "../runbook.ts";
 import { exporter, labelsOf, listeningAt, scraped } from "./exporter.ts";
 
 const port = 9221;
@@ -103,6 +103,9 @@ export const proxmoxExporter = defineService<Args>({
   objects,
 });
 
+/** Since 3.13, Python refuses a CA without a key usage, such as that of many Proxmox clusters. Chain and name are still verified. */
+const acceptOlderCa = "import ssl\nssl.VERIFY_X509_STRICT = 0\n";
+
 function objects(context: ServiceContext<Args>): ObjectPlan[] {
   const { instance: name, args } = context;
   const [user, tokenName] = args.tokenId.split("!");
@@ -110,7 +113,12 @@ function objects(context: ServiceContext<Args>): ObjectPlan[] {
     { name: "PVE_USER", value: user },
     { name: "PVE_TOKEN_NAME", value: tokenName },
     { name: "PVE_TOKEN_VALUE", valueFrom: { secretKeyRef: { name, key: "token" } } },
-    ...(args.ca === undefined ? [] : [{ name: "REQUESTS_CA_BUNDLE", value: "/config/ca.crt" }]),
+    ...(args.ca === undefined
+      ? []
+      : [
+          { name: "REQUESTS_CA_BUNDLE", value: "/config/ca.crt" },
+          { name: "PYTHONPATH", value: "/config" },
+        ]),
   ];
   return [
     opaqueSecret(context, { id: "token", name, data: { token: secret(args.token) } }),
@@ -120,7 +128,7 @@ function objects(context: ServiceContext<Args>): ObjectPlan[] {
       labels: labelsOf(context),
       user: 65_534,
       after: ["object/token"],
-      ...(args.ca === undefined ? {} : { config: { "ca.crt": args.ca } }),
+      ...(args.ca === undefined ? {} : { config: { "ca.crt": args.ca, "sitecustomize.py": acceptOlderCa } }),
       // Gunicorn's workers need a temporary file.
       scratch: { path: "/tmp", size: "16Mi" },
       container: {

@@ -1,4 +1,5 @@
 import {
+  alertsWithRunbook,
   defineService,
   taintsOf,
   type Dashboard,
@@ -8,7 +9,6 @@ import {
 } from "@isthmus/core";
 import { z } from "zod";
 import { charts } from "../pins.ts";
-import { alertsWithRunbook } from "../runbook.ts";
 import { exporter } from "./exporter.ts";
 
 /** Metrics: https://github.com/prometheus-community/smartctl_exporter/blob/v0.14.0/metrics.go */

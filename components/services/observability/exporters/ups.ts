@@ -1,7 +1,6 @@
-import { defineService, plainServer, shapes, type Dashboard } from "@isthmus/core";
+import { alertsWithRunbook, defineService, plainServer, shapes, type Dashboard } from "@isthmus/core";
 import { z } from "zod";
 import { images } from "../pins.ts";
-import { alertsWithRunbook } from "../runbook.ts";
 import { exporter, labelsOf, listeningAt, scraped } from "./exporter.ts";
 
 const port = 9199;

@@ -1,5 +1,13 @@
-import { below, defineService, fullName, singlePod, toMebibytes, type Dashboard, type Workload } from "@isthmus/core";
-import { alertsWithRunbook } from "../runbook.ts";
+import {
+  alertsWithRunbook,
+  below,
+  defineService,
+  fullName,
+  singlePod,
+  toMebibytes,
+  type Dashboard,
+  type Workload,
+} from "@isthmus/core";
 import { volumeFacts } from "../volume-facts.ts";
 import { release } from "./release.ts";
 import { ports, schema, type Args, type Context } from "./schema.ts";
