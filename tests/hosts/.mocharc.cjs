@@ -5,7 +5,7 @@ const parallel = require("../parallel.cjs");
 const byDay = [
   ["faults-midway", "kills"],
   ["restore", "restore-s3", "airgap"],
-  ["faults", "adoption"],
+  ["faults", "adoption", "preparation-faults"],
   ["maintenance", "fault-matrix", "fault-matrix-agents", "fault-matrix-verbs"],
 ].map((names) => names.map((name) => `tests/hosts/scenarios/${name}.test.ts`));
 const days = Math.floor(Date.now() / 86_400_000);

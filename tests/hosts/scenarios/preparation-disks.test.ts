@@ -25,6 +25,7 @@ describe("preparing data disks", () => {
     "is mounted elsewhere": [`${mkfs} $A; mount $A /mnt`, /is mounted on \/mnt, not on/],
     "would hide files": ["touch $P/etcd", /has files, which the disk would hide$/],
     "would hide another disk": ["mkfs.ext4 -q $B; mount $B $P", /and its UUID is not/],
+    "would hide a mount": ["mkfs.ext4 -q $B; mkdir $P/below; mount $B $P/below", /is mounted below/],
     "contradicts /etc/fstab": ["echo LABEL=old $P ext4 nofail >>/etc/fstab", /mounts LABEL=old on/],
   };
   for (const [name, [setUp, cause]] of Object.entries(cases)) {
@@ -49,6 +50,7 @@ describe("preparing data disks", () => {
     const other = { uuid: randomUUID(), mountPath: "/var/lib/longhorn" };
     await host.ok(`mkdir /tmp/old; echo old >/tmp/old/file; mkfs.ext4 -q -U ${other.uuid} -d /tmp/old ${second}`);
     const data = [{ ...disk, formatIfBlank: first }, other];
+    await host.ok("mkdir -p /var/lib/rancher/made/early");
     await prepared(host, { data });
     await host.ok("echo new >/var/lib/rancher/file");
     await host.powerCycle();
@@ -60,5 +62,6 @@ describe("preparing data disks", () => {
     await host.ok("mkdir /tmp/units; /usr/lib/systemd/system-generators/systemd-fstab-generator /tmp/units{,,}");
     assert.match(await printed(host, "ls /tmp/units/local-fs.target.wants"), /var-lib-rancher.mount/);
     assert.match((await host.run("umount /var/lib/rancher && touch /var/lib/rancher/x")).stderr, /not permitted/);
+    assert.equal(await printed(host, "ls -A /var/lib/rancher"), "");
   });
 });

@@ -116,7 +116,9 @@ describe("preparing existing machines", function () {
   it("reboots no Pi that may not come back, may not be rebooted or is a node, and none twice", async () => {
     const host = await install(lab.host("pi"), "raspberry-pi-os");
     await host.ok("echo 'LABEL=gone /mnt ext4 defaults 0 2' >>/etc/fstab; systemctl disable ssh");
-    assert.match(await refused(host), /sshd would not start after it\n.*requires \/mnt/);
+    await host.ok("mount -t tmpfs none /sys/fs && cd /sys/fs && mkdir -p btrfs/a && echo 16384 >btrfs/a/sectorsize");
+    assert.match(await refused(host), /sectors above 4 KiB.*\n.*sshd would not start after it\n.*requires \/mnt/);
+    await host.ok("umount /sys/fs");
     await host.ok(
       "sed -i /gone/d /etc/fstab; systemctl enable ssh; echo '[Service]' >/etc/systemd/system/k3s-agent.service",
     );

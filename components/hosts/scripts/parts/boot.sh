@@ -27,6 +27,9 @@ check_boot() {
     LACKS+="${LACKS:+ and }4 KiB pages"
     [ -s "$FIRMWARE/kernel8.img" ] ||
       obstacle "the kernel has pages of $(getconf PAGESIZE) bytes, and there is no $FIRMWARE/kernel8.img" 'install a kernel with 4 KiB pages'
+    ! grep -qsvx 4096 /sys/fs/btrfs/*/sectorsize ||
+      obstacle 'a btrfs file system here has sectors above 4 KiB, which the kernel with 4 KiB pages may not mount' \
+        'move its data to ext4, or to a btrfs made with --sectorsize 4096, and take it out of /etc/fstab'
   fi
   if [ -n "$LACKS" ] && [ "$REBOOT" = true ] && ! has_k3s; then check_comes_back; fi
 }

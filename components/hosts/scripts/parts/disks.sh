@@ -59,6 +59,8 @@ check_mount_point() {
     obstacle "$mounted is mounted on $target, and its UUID is not $uuid" "correct \`uuid\` in $key, or unmount it"
   elif [ -n "$listed" ] && [ "$listed" != "UUID=$uuid" ] && [ ! "$(in_fstab --evaluate)" -ef "$found" ]; then
     obstacle "/etc/fstab mounts $listed on $target, not the UUID $uuid" "correct \`uuid\` in $key, or remove that line"
+  elif [[ -z $mounted && $(findmnt -rno TARGET) == *$'\n'"$target"/* ]]; then
+    obstacle "something is mounted below $target, which the disk would hide" 'unmount it for this run'
   elif [ -z "$mounted" ] && [ -n "$(find "$target/" ! -type d -print -quit 2>/dev/null || true)" ]; then
     obstacle "$target has files, which the disk would hide" 'stop what uses them, and move them onto the disk or out of the way'
   fi
@@ -81,10 +83,17 @@ format_disk() {
   mkfs.ext4 -q -U "$uuid" "$device"
 }
 
-# The folder beneath is immutable, so that nothing is written there while the disk is away (decision 0013).
+# The folder beneath is empty and immutable, so that nothing is written there while the disk is away (decision 0013).
 mount_disk() {
   (umask 022 && mkdir -p "$target")
-  chattr +i "$target" 2>/dev/null || true
+  (
+    # From inside: if somebody else mounts the disk meanwhile, this stays beneath it.
+    cd "$target" || exit
+    [ -z "$(mounted_device)" ] || exit 0
+    chattr -i . 2>/dev/null || true
+    find . -xdev -mindepth 1 -type d -empty -delete
+    chattr +i . 2>/dev/null || true
+  )
   systemctl daemon-reload
   mount --source "${found:-$device}" --target "$target" -o "$(findmnt --fstab -nfo OPTIONS --mountpoint "$target")" || [ -n "$(mounted_device)" ]
 }
