@@ -4,7 +4,7 @@ const parallel = require("../parallel.cjs");
 const longestFirst = [
   "failures/openbao.test.ts",
   "failures/minio.test.ts",
-  "backups.test.ts",
+  "backups-sabotaged.test.ts",
   "vault.test.ts",
   "minio.test.ts",
   "minio-copies.test.ts",

@@ -185,6 +185,10 @@ export class BackupLab {
     return `${files}\n${databases}`;
   }
 
+  readonly tagged = async (tag: string) => (await this.snapshots()).filter(({ tags }) => tags.includes(tag));
+  readonly idOf = async (tag: string) => (await this.tagged(tag))[0]?.short_id ?? "";
+  readonly redate = (when: string) => this.admin(`restic rewrite --forget --new-time "$(date -d '${when}' '+%F %T')"`);
+
   async snapshots(): Promise<readonly { short_id: string; time: string; tags: string[] }[]> {
     return JSON.parse(await this.admin("restic snapshots --no-lock --no-cache --json")) as [];
   }

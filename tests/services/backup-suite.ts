@@ -8,6 +8,8 @@ import { whole } from "./mariadb-pods.ts";
 import { packagesMissing, podProgramsMissing, requireAll } from "./programs.ts";
 import { cheapKey } from "./restic-key.ts";
 
+export const whenFull = process.env["ISTHMUS_FULL"] === "1" ? it : (): void => undefined;
+
 export async function fails(running: Promise<Ran>, why: RegExp): Promise<void> {
   const { code, out } = await running;
   assert.notEqual(code, 0, out);

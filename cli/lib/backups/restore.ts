@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { backupNames } from "@isthmus/apps";
-import { UserError } from "@isthmus/core";
+import { getAt, UserError } from "@isthmus/core";
 import { endOf, list, ownedBy, pathOf, type Listed, type LiveApplication, type Report } from "./objects.ts";
 import { runJob } from "./run-job.ts";
 
@@ -17,9 +17,14 @@ export async function replaceData(
   const path = `${pathOf(app, "configmaps")}/${name}`;
   const hold = { metadata: { name }, data: { snapshot } };
   if ((await api.merge(path, hold)) === undefined) await api.create(pathOf(app, "configmaps"), hold);
+  const attempt = String(getAt(await api.get(path), "metadata.uid"));
   app.say(`Stopping ${instance}.`);
   await stopWriters(app);
-  const replaced = await runJob(app, "restore", { SNAPSHOT: snapshot, ...(discard ? { DISCARD: "yes" } : {}) });
+  const replaced = await runJob(app, "restore", {
+    SNAPSHOT: snapshot,
+    ATTEMPT: attempt,
+    ...(discard ? { DISCARD: "yes" } : {}),
+  });
   const held = (await livePods(app)).filter(obeysHold(app));
   await api.remove(path);
   // Otherwise they would wait for the kubelet's back-off, up to five minutes.

@@ -22,7 +22,14 @@ carry_out() {
   "$order" "${present% *}" "$mark" "$snapshot" || fail "The database $name could not be prepared."
 }
 
-if [[ $step != check ]]; then connect "/isthmus/databases/$name"; fi
+if [[ $step != check ]]; then
+  connect "/isthmus/databases/$name"
+  # Network policies admit a new pod's address only after some seconds.
+  until look >/dev/null; do
+    ((SECONDS < 120)) || fail "The database $name does not answer."
+    sleep 2
+  done
+fi
 case $step in
   look | dump)
     rm -f "$work/orders/$name"

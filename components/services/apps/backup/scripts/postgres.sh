@@ -27,9 +27,9 @@ look() {
 dump() { pg_dump --format=custom --compress=0 --file="$dump"; }
 
 # Without what only an extension's owner may say, and without a setting that servers before version 17 do not know.
-statements() {
+statements() { # OPTION...
   pg_restore --list "$dump" | sed '/ COMMENT - EXTENSION /d' >"$TMPDIR/contents" &&
-    pg_restore --use-list="$TMPDIR/contents" --no-owner --no-privileges --file=- "$dump" | sed '1,30{/^SET transaction_timeout/d}'
+    pg_restore --use-list="$TMPDIR/contents" --no-owner --no-privileges --file=- "$@" "$dump" | sed '1,30{/^SET transaction_timeout/d}'
 }
 
 begin() { # EXPECTED-MARK NEW-MARK
@@ -55,12 +55,15 @@ check() { # FOLDER
   initdb --no-sync --auth=trust --username=postgres --encoding=UTF8 --no-locale >/dev/null &&
     pg_ctl start --silent --log="$1/log" --options="-c listen_addresses= -c fsync=off -k $1" || return
   missing=$(pg_restore --list "$dump" | awk '$4 == "EXTENSION" { print $6 }' |
-    grep -vxF "$(sql --command 'SELECT name FROM pg_available_extensions')")
-  if [[ -n $missing ]]; then
-    echo "This image lacks the extension $missing, so the dump is read to its end but not loaded."
-    statements >/dev/null || code=1
-  else
+    grep -vxF "$(sql --command 'SELECT name FROM pg_available_extensions')" | paste -sd '|')
+  if [[ -z $missing ]]; then
     statements | sql >/dev/null || code=1
+  elif statements --section=pre-data | grep -vE "^CREATE EXTENSION IF NOT EXISTS \"?($missing)\"? " | sql >/dev/null; then
+    echo "This image lacks the extension $missing, so all rows are loaded but no indexes."
+    statements --section=data | sql >/dev/null || code=1
+  else
+    echo "The tables need the extension $missing, which this image lacks, so the dump is only read to its end."
+    statements >/dev/null || code=1
   fi
   pg_ctl stop --silent --mode=immediate
   return "$code"

@@ -9,9 +9,12 @@ open_repository || fail "The store has no backups of $APP."
 wanted=$(chosen_snapshot)
 [ -n "$wanted" ] || fail "$APP has no snapshot $SNAPSHOT."
 
-if [ -z "${DISCARD:-}" ]; then
+# All tries of one restore share ATTEMPT. Only the first saw the data as the application left it.
+attempt=attempt:${ATTEMPT:-$(new_mark)}
+snapshot=$(snapshots "tagged(\"$attempt\") | first | .id // empty")
+if [ -z "$snapshot${DISCARD:-}" ]; then
   survey
-  take_snapshot held,before-restore
+  take_snapshot "held,before-restore,$attempt"
 fi
 for part in $parts; do
   if [ -n "$(recorded "$wanted" "$part" mark)" ]; then
@@ -20,4 +23,4 @@ for part in $parts; do
     echo "$part is not in this backup and is left as it is."
   fi
 done
-if [ -z "${DISCARD:-}" ]; then report "$snapshot"; fi
+if [ -n "$snapshot" ]; then report "$snapshot"; fi
