@@ -100,7 +100,7 @@ laravel-ingress:
   from: [desktops: services.shop.route.aliases]
 delivery:
   says: "an image is built with Podman, pushed to ghcr.io and rolled out"
-  waits-for: a workflow that builds an image, writes its tag into the stack files and deploys
+  waits-for: a run on GitHub of [the workflow](../../docs/guide/delivery.md), whose scripts are tested
 gitops-lite:
   says: the cluster is as the repository says
   shows: sites.desktops.objects[?service=='shop' && manifest.kind=='Deployment'].manifest.spec.template.spec.containers[].image
