@@ -68,8 +68,9 @@ const leadsNowhere = ({ spec }: Route): boolean => {
 /** Where something about a route is not known yet, it may still turn out well. */
 function judged(found: readonly Outcome[], route: Route, { stack }: RuleContext<unknown>): readonly Outcome[] {
   if (found.length === 0) return [pass];
-  const { tls } = recordAt(route.object.props, "spec");
-  const open = firstUnknown(route.at, route.spec) ?? firstUnknown("spec.tls", tls);
+  const { tls, parentRefs } = recordAt(route.object.props, "spec");
+  const open =
+    firstUnknown(route.at, route.spec) ?? firstUnknown("spec.tls", tls) ?? firstUnknown("spec.parentRefs", parentRefs);
   if (open !== undefined && found.some(({ kind }) => kind !== "pass")) return [unknown(open)];
   return found.map((outcome) =>
     outcome.kind === "fail" ? { part: route.part, from: sourceOfWay(route, stack), ...outcome } : outcome,

@@ -75,7 +75,10 @@ describe("the real Traefik, with the planned routes in a real API server", funct
   });
 
   /** By default a new client of the site's network, with every login. */
-  function visit(host: string, { headers, ...options }: RequestOptions & { headers?: Record<string, string> } = {}) {
+  function visit(
+    host: string,
+    { headers, ...options }: Omit<RequestOptions, "headers"> & { headers?: Record<string, string> } = {},
+  ) {
     const client = `127.0.20.${(clients++ % 250) + 1}`;
     const tls = { host: lab.address, port: 8443, servername: host, ca: lab.authority.certificate, timeout: 20_000 };
     return ask(
@@ -109,8 +112,11 @@ describe("the real Traefik, with the planned routes in a real API server", funct
     const [first] = hostsOf[instance];
     let traefik: Awaited<ReturnType<TraefikLab["start"]>> | undefined;
     async function eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
-      for (const deadline = Date.now() + 60_000; !(await holds()); await sleep(200))
+      const deadline = Date.now() + 60_000;
+      while (!(await holds())) {
         assert.ok(Date.now() < deadline, `${what}:\n${traefik?.said().slice(0, 5000) ?? ""}`);
+        await sleep(200);
+      }
     }
     before(async () => {
       traefik = await lab.start(services.find((one) => one.instance === instance)!);

@@ -126,7 +126,15 @@ services:
       apps: { url: "git@github.com:me/apps.git", deployKey: appsKey, layers: [operators, apps] }
     clusterKinds: [apiextensions.k8s.io/CustomResourceDefinition]
   harbor:
-    { aliases: [registry.example.com], exposure: public, members: 2, trivy: true, keepCached: 14d, cleanUp: "03:00" }
+    {
+      replication: { reach: { pool: private, address: 10.0.20.212 }, hostName: images.site-a.home.arpa },
+      aliases: [registry.example.com],
+      exposure: public,
+      members: 2,
+      trivy: true,
+      keepCached: 14d,
+      cleanUp: "03:00",
+    }
   metallb:
     pools: { private: { interfaces: [eth0] } }
   minio: { parity: 2, drives: volumes, memory: 1Gi, keepDeleted: 90 }
@@ -142,6 +150,11 @@ services:
     history: { exchange: { reach: { pool: private, address: 10.0.20.214 } } }
   probes: { sites: [site-b], pages: [{ url: "https://photos.example.com", certificate: public }], slow: 100 }
   offsite: { region: eu-central-003, ca: "-----BEGIN CERTIFICATE-----\n…", place: Backblaze B2 }
+  k3s-traefik:
+    pool: private
+    address: 10.0.20.210
+    rateLimit: { average: 50, burst: 100 }
+    authentication: { forwardTo: "https://login.example.org/verify" }
   traefik:
     replicas: 3
     allowedSources: [10.0.0.0/8]
