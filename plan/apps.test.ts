@@ -107,6 +107,12 @@ describe("apps in a plan", function () {
     assert.ok(planned({ "port: 9500": "ports: { udp: { port: 8123, protocol: UDP } }" })["sensor/daemonset-sensor"]);
   });
 
+  it("let nobody in before there is an admin, or past the login of the ingress", () => {
+    assert.throws(() => planned({ "host: photos.": "exposure: public, host: photos." }), /immich.route.*adminExists/s);
+    const open = { "wiki.home.home.arpa, hasLogin: true }": "wiki.home.home.arpa }\n        address: {}" };
+    assert.throws(() => planned(open), /wiki.route.*bypass the ingress/s);
+  });
+
   it("refuse an image whose tag can move, and a route without a port", () => {
     assert.throws(() => planned({ "wiki:2.5.0": "wiki:latest" }), /services\.wiki\.image: .*full version/s);
     assert.throws(() => planned({ "        port: 3000\n": "" }), /services\.wiki.*port/s);

@@ -1,14 +1,15 @@
-import { declare, type Group } from "../lib/command/declare.ts";
-import { required, text } from "../lib/command/option.ts";
+import { declare } from "../lib/command/declare.ts";
+import { oneOf, required, text } from "../lib/command/option.ts";
 import { config, file, newFolder } from "../lib/command/shared.ts";
 
-const compose = declare({
-  name: "compose",
+export const command = declare({
+  name: "import",
   summary: "proposes services for a Compose file, with a runbook",
   notes:
     "It writes a copy of the site's stack file with the new services, a runbook, and the scripts that copy the data. " +
     "Your own stack files stay as they are.",
   arguments: {
+    kind: required(oneOf("kind", "what kind of file it is", ["compose"])),
     file: required(file("the Compose file, or the output of `docker compose config --format json` as a .json file")),
     into: { ...text("site", "the site to move to; default: the first one"), completes: "sites" },
   },
@@ -18,9 +19,3 @@ const compose = declare({
   needs: ["stack files", "Compose"],
   run: async (given) => (await import("./run/import.ts")).importCompose(given),
 });
-
-export const command: Group = {
-  name: "import",
-  summary: "proposes services for what runs elsewhere today",
-  commands: [compose],
-};

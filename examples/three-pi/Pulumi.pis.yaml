@@ -8,6 +8,7 @@ config:
       pi-1:
         role: server
         address: 10.0.0.11
+        labels: { postgres: true }
         machine:
           board: raspberry-pi-4-4gb
           hostKey: &key ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFOVJtx5noboPwuxEGJsK+2DplvDXJqhiSzu7I5SxM3z
@@ -21,7 +22,7 @@ config:
       pi-3:
         role: server
         address: 10.0.0.13
-        labels: { storage: true, storage-type: hdd }
+        labels: { storage: true, storage-type: hdd, postgres: true }
         machine:
           board: raspberry-pi-5-8gb
           hostKey: *key
@@ -59,9 +60,10 @@ config:
         address: { pool: apps, address: 10.0.0.102, hostName: home.pis.home.arpa }
         backup: { restic: { password: resticPassword } }
       cloudnative-pg:
-        placement: { preferred: { storage: true } }
+        # Immich asks for 2 GB for its database, which leaves no room for Home Assistant. The operator needs two nodes.
+        placement: { required: { postgres: true }, preferred: { storage: true } }
         clusters:
-          main: { instances: 1, size: 20Gi, image: "ghcr.io/tensorchord/cloudnative-vectorchord:18.6-1.1.1" }
+          main: { instances: 1, memory: 2Gi, size: 20Gi, image: "ghcr.io/tensorchord/cloudnative-vectorchord:18.6-1.1.1" }
       # Immich has no variable for TLS to its cache, and its queues must not be evicted.
       valkey: { memory: 256Mi, tls: false, whenFull: refuse }
       immich:

@@ -10,7 +10,7 @@ labels:
   shows: >-
     sites.pis.nodes[?name=='pi-2' && labels.zigbee=='true'] &&
     sites.pis.nodes[?name=='pi-3' && labels.storage=='true' && labels."storage-type"=='hdd']
-  from: [pis: nodes.pi-2.labels, pis: nodes.pi-3.labels]
+  from: [pis: nodes.pi-2.labels, pis: nodes.pi-3.labels.storage-type]
 home-assistant:
   says: on the node with the Zigbee stick, and nowhere else
   shows: >-

@@ -82,7 +82,9 @@ function forImmich({ services }: SitePlan): Proposal["platform"] {
   const lacks = (capability: string): boolean => !services.some(({ offers }) => capability in offers);
   return {
     ...(lacks("certificates") && { "cert-manager": {} }),
-    ...(lacks("postgres") && { "cloudnative-pg": { clusters: { main: { instances: 1, image: images.vectorChord } } } }),
+    ...(lacks("postgres") && {
+      "cloudnative-pg": { clusters: { main: { instances: 1, memory: "2Gi", image: images.vectorChord } } },
+    }),
     ...(lacks("cache") && { valkey: { tls: false, whenFull: "refuse" } }),
   };
 }

@@ -1,6 +1,6 @@
 import { shapes } from "@isthmus/core";
 import { z } from "zod";
-import { ownImageKeys } from "../common/own-image.ts";
+import { bypassesLogin, ownImageKeys } from "../common/own-image.ts";
 import { deviceShape, pathShape, portShape, resourceKeys, volumeShape } from "../common/shapes.ts";
 import { reasonShape } from "../own/privileges.ts";
 
@@ -66,7 +66,11 @@ const areDistinct = (all: readonly string[]): boolean => new Set(all).size === a
 export const portsOf = ({ port, ports }: Args): Args["ports"] =>
   port === undefined ? ports : { http: { port, protocol: "TCP" }, ...ports };
 
+const servesHttpDirectly = ({ address, ports, hostNetwork }: Args): boolean =>
+  hostNetwork !== undefined || (address !== undefined && Object.keys(ports).length === 0);
+
 export const schema = keys
+  .refine((args) => args.route?.hasLogin !== false || !servesHttpDirectly(args), bypassesLogin)
   .refine(({ port, route, health }) => port !== undefined || (route === undefined && typeof health !== "string"), {
     path: ["port"],
     error: "the HTTP port that its route or its health check leads to, such as 8080",

@@ -56,8 +56,11 @@ export const databaseSteps = ({ databases }: Application, step: "look" | "dump" 
         : [{ name: secretVolume({ name }), mountPath: `/isthmus/databases/${name}`, readOnly: true }],
   }));
 
+/** What root needs to read files of any owner, and to restore them as they were. */
+export const rootCapabilities = ["CHOWN", "DAC_OVERRIDE", "FOWNER"];
+
 function securityOf({ user, group }: Application["owner"]) {
-  const capabilities = { drop: ["ALL"], ...(user === 0 ? { add: ["CHOWN", "DAC_OVERRIDE", "FOWNER"] } : {}) };
+  const capabilities = { drop: ["ALL"], ...(user === 0 ? { add: rootCapabilities } : {}) };
   const seccompProfile = { type: "RuntimeDefault" };
   return { ...confined, capabilities, seccompProfile, runAsUser: user, runAsGroup: group, runAsNonRoot: user !== 0 };
 }

@@ -28,7 +28,7 @@ export interface Volume {
 }
 
 /** A device file of the nodes that have these labels. */
-export interface Device {
+interface Device {
   readonly path: string;
   readonly nodes: Readonly<Record<string, string>>;
   readonly mountPath?: string | undefined;

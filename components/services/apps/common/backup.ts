@@ -1,6 +1,8 @@
-import { below, keyText, onceEach, quote, type Finding } from "@isthmus/core";
+import { below, keyText, onceEach, quote, type Finding, type StatedHostAccess } from "@isthmus/core";
 import { cannotBackUpRule } from "../backup/checks.ts";
 import { resticBackup } from "../backup/index.ts";
+import { backupNames } from "../backup/request.ts";
+import { rootCapabilities } from "../backup/steps.ts";
 import { databasesOf, included, resticOf, unknownExceptions } from "../own/backup.ts";
 import { labelsOf, mostReplicas, volumesOf, type App, type Process } from "./app.ts";
 
@@ -32,6 +34,17 @@ export function guardOf(app: App, process: Process) {
   return (
     (writes ? backupOf(app)?.guard(Object.fromEntries(mounted)) : undefined) ?? { initContainers: [], volumes: [] }
   );
+}
+
+/** The backup of an app that runs as root does so too. `guarded`: the names of the pods with a guard. */
+export function backupAccess(app: App, guarded: readonly string[]): StatedHostAccess[] {
+  if (backupOf(app) === undefined || mainOf(app)?.user !== "root") return [];
+  const { backup, restore } = backupNames(app.instance);
+  return [...guarded, backup, restore].map((pods) => ({
+    pods,
+    has: rootCapabilities.map((name) => `capability ${name}` as const),
+    why: "restic reads and restores files of any owner",
+  }));
 }
 
 export function checkBackup(app: App): Finding[] {

@@ -93,9 +93,9 @@ function claimsOf<Args extends CommonArgs>(definition: AppDefinition<Args>, cont
     claims.push({ capability: "loadBalancer", id: instance, ask: args.address, from: below(from, "address") });
   if (args.route !== undefined) {
     // Apps without that key all have a login.
-    const { exposure, hasLogin = true, ...names } = args.route;
+    const { exposure, hasLogin = true, host, aliases } = args.route;
     const backend = { service: instance, port: "http", scheme: "http" as const, sticky: definition.sticky };
-    const ask = { ...names, hasLogin, backend };
+    const ask = { host, aliases, hasLogin, backend };
     claims.push({ capability: `ingress/${exposure}`, id: instance, ask, from: below(from, "route") });
   }
   return claims;

@@ -14,7 +14,7 @@ import {
 import { levelInMesh, withProxy } from "../own/mesh.ts";
 import { usesOf } from "../own/workloads.ts";
 import { controllerOf, isJob, labelsOf, mostReplicas, portsAtAddress, type App, type Process } from "./app.ts";
-import { backupOf } from "./backup.ts";
+import { backupAccess, backupOf, guardOf } from "./backup.ts";
 import { controllerManifest } from "./controller.ts";
 import { resourcesOf } from "./pod.ts";
 import { storageOf } from "./volumes.ts";
@@ -94,8 +94,15 @@ function callersOf(app: App, process: Process): Admission[] {
   return [...atAddress, { port: http.port, from: [`ingress/${route.exposure}`] }];
 }
 
-export const privilegesOf = ({ processes }: App): Privileges => ({
-  hostAccess: processes.flatMap(({ name, host, ports = {} }) => {
+export function privilegesOf(app: App): Privileges {
+  const guarded = app.processes
+    .filter((process) => guardOf(app, process).initContainers.length > 0)
+    .map((process) => (isJob(process) ? controllerManifest(app, process).metadata.name : process.name));
+  return { hostAccess: [...hostAccessOf(app), ...backupAccess(app, guarded)] };
+}
+
+const hostAccessOf = ({ processes }: App) =>
+  processes.flatMap(({ name, host, ports = {} }) => {
     if (host === undefined) return [];
     const hostPorts = Object.values(ports).map(({ port }): HostAccess => `hostPort ${port}`);
     const has: HostAccess[] = [
@@ -104,5 +111,4 @@ export const privilegesOf = ({ processes }: App): Privileges => ({
       ...(host.folders ?? []).map((folder): HostAccess => `hostPath ${folder}`),
     ];
     return { pods: name, has, why: host.why };
-  }),
-});
+  });

@@ -79,3 +79,9 @@ export const ofOwnImage = ({ image, architectures, user, environment }: Args) =>
     usesClaims: true,
     environment: Object.fromEntries(Object.entries(environment).map(([name, value]) => [name, toVariable(value)])),
   }) satisfies Partial<Process>;
+
+/** An app without a login relies on the ingress for one, so its HTTP port must have no other way in. */
+export const bypassesLogin = {
+  path: ["route"],
+  error: "the only way to the HTTP port of an app without a login: an address or hostNetwork would bypass the ingress",
+};

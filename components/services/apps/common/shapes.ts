@@ -110,3 +110,18 @@ export const adminKey = (note: string) => ({
 
 /** Keys of every ready-made app that stores something. */
 export const storingAppKeys = { ...commonKeys, ...backupKey, ...versionKey };
+
+/** For apps whose first visitor becomes their admin. Certificate logs tell strangers of a public name at once. */
+export const routeAfterSetUp = routeShape
+  .extend({
+    adminExists: z
+      .boolean()
+      .default(false)
+      .describe("Confirms that its admin has been created, which a public route requires. Default: false."),
+  })
+  .refine(({ exposure, adminExists }) => exposure === "private" || adminExists, {
+    path: ["exposure"],
+    error: "private until you have created its admin and set adminExists to true: its first visitor becomes the admin",
+  })
+  .optional()
+  .describe(commonKeys.route.description ?? "");

@@ -18,6 +18,7 @@ const schema = z.strictObject({
   ...keys.resourceKeys("800Mi", "250m"),
   ...keys.timeZoneKey,
   ...keys.storingAppKeys,
+  route: keys.routeAfterSetUp,
 });
 
 type Args = z.output<typeof schema>;

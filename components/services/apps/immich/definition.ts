@@ -19,6 +19,7 @@ const schema = z.strictObject({
   cacheDatabase: z.int().min(0).max(15).default(0).describe("The cache's database for its queues. Default: 0."),
   ...keys.timeZoneKey,
   ...keys.storingAppKeys,
+  route: keys.routeAfterSetUp,
 });
 
 type Context = ServiceContext<z.output<typeof schema>>;

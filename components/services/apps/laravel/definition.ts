@@ -2,7 +2,7 @@ import { databaseName, secret, shapes, type ServiceContext } from "@isthmus/core
 import { z } from "zod";
 import type { Process } from "../common/app.ts";
 import { defineApp } from "../common/define.ts";
-import { ofOwnImage, ownImageKeys } from "../common/own-image.ts";
+import { bypassesLogin, ofOwnImage, ownImageKeys } from "../common/own-image.ts";
 import { pathShape, portShape, resourceKeys } from "../common/shapes.ts";
 
 const schema = z
@@ -25,6 +25,7 @@ const schema = z
       .describe("A volume from the site's shares for storage/app. Default: none, and files there go with their pod."),
     ...resourceKeys("256Mi", "250m"),
   })
+  .refine(({ route, address }) => route?.hasLogin !== false || address === undefined, bypassesLogin)
   .refine(({ claims }) => !("database" in claims), {
     path: ["claims"],
     error: "claims with other names than database, which is the app's own",
@@ -58,6 +59,8 @@ function processes(context: Context): Process[] {
       ...common,
       name: "migrate",
       replicas: "beforeRollout",
+      // Network policies admit a new pod only after some seconds, and each retry would be a new pod.
+      prepare: ["sleep", "15"],
       command: ["sh", "-ec", script, "sh", ...artisan],
     });
   }
