@@ -28,6 +28,7 @@ config:
           hostKey: *key
           disk: 128Gi
           data: { size: 4Ti, mountPath: /mnt/hd1 }
+    workloadsOnServers: true
     firewall: {}
     kubernetes:
       version: v1.34.9+k3s1

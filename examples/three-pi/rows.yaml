@@ -125,6 +125,7 @@ budgets:
   says: memory of each node
   shows: length(sites.pis.budgets.nodes) == `3` && !(sites.pis.budgets.nodes[?left.memory < `0`])
   from: [pis: services.immich.placement]
+  needs: [home-assistant]
 migration:
   says: services move from Docker one by one, Beszel first and Home Assistant last
   waits-for: a way to prove a command in this table; `import compose` writes that runbook from compose.yaml
@@ -143,7 +144,7 @@ node-scenarios:
     $person[?service=='pis/filebrowser'].failure.node == ['pi-3'] && $person[?service=='pis/immich' && failure.node=='pi-3'] &&
     length($lost[?service=='pis/pihole' && during=='degraded']) == `3`
   from: [pis: services.home-assistant.device]
-  needs: [nodes, pihole, immich, filebrowser]
+  needs: [pihole, immich, filebrowser]
 secrets-restore:
   says: the key of Sealed Secrets is restored from a backup
   shows: >-
