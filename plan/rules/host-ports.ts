@@ -1,4 +1,5 @@
 import {
+  capabilities,
   getAt,
   hashOf,
   keyText,
@@ -35,7 +36,7 @@ export function checkHostPorts(services: readonly ServicePlan[], site: SiteFacts
     const rival = listeners
       .slice(0, index)
       .find(({ port, pods, nodes }) => port === one.port && pods + one.pods > unique([...nodes, ...one.nodes]).length);
-    if (rival === undefined) return [];
+    if (rival === undefined || excludeEachOther(one.service, rival.service)) return [];
     const both = one.nodes.filter((node) => rival.nodes.includes(node)).join(", ");
     return {
       rule: hostPortTwiceRule.id,
@@ -45,6 +46,11 @@ export function checkHostPorts(services: readonly ServicePlan[], site: SiteFacts
     };
   });
 }
+
+/** That one of them has to go is another rule's finding. */
+const excludeEachOther = (one: ServicePlan, other: ServicePlan): boolean =>
+  one !== other &&
+  capabilities.some(({ name, onlyOne }) => onlyOne === true && name in one.offers && name in other.offers);
 
 interface Container {
   readonly ports?: readonly {
