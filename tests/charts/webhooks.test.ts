@@ -57,6 +57,10 @@ const admission: Readonly<
   "csi-driver-nfs": { version: "4.13.4", webhook: "none" },
   "secrets-store-csi-driver": { version: "1.6.0", webhook: "none" },
   "sealed-secrets": { version: "2.18.5", webhook: "none" },
+  reloader: { version: "2.2.16", webhook: "none" },
+  tempo: { version: "2.2.4", webhook: "none" },
+  "prometheus-smartctl-exporter": { version: "0.17.1", webhook: "none" },
+  "traefik-crds": { version: "1.18.0", webhook: "none" },
   // templates/validatingwebhook.yaml: failurePolicy {{ .Values.webhook.failurePolicy }}, Fail
   "external-secrets": { version: "2.9.0", webhook: "fail" },
   "kube-prometheus-stack": {

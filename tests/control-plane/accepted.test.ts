@@ -12,7 +12,7 @@ import { madeUpPlan } from "../../plan/testing.ts";
 import type { Api } from "../kits/control-plane/api.ts";
 import { chartObjects, chartsAreAtHand, podOf, type ChartObject } from "../kits/control-plane/charts.ts";
 import { startCluster, type Cluster } from "../kits/control-plane/cluster.ts";
-import { define, definitionsOf } from "../kits/control-plane/crds.ts";
+import { define, definitionsOf, isDefinable } from "../kits/control-plane/crds.ts";
 import { requireControlPlane } from "../kits/control-plane/programs.ts";
 import { registeredObjects } from "../kits/control-plane/registered.ts";
 import { settingsOf } from "../kits/control-plane/site.ts";
@@ -43,7 +43,11 @@ describe("what a real API server says of objects", function () {
   before(async function () {
     const files = requireAllParts(this);
     for (const { name, fleet, plan } of cases) {
-      objects.set(name, [...manifestsOf(plan), ...(await registeredObjects(fleet, plan)), ...probesOf(plan)]);
+      objects.set(name, [
+        ...manifestsOf(plan),
+        ...(await registeredObjects(fleet, plan)).filter(isDefinable),
+        ...probesOf(plan),
+      ]);
     }
     for (const { name, plan } of defaults) ofCharts.set(name, await chartObjects(plan, root));
     const [first] = cases;

@@ -9,6 +9,7 @@ import { getAt } from "@isthmus/core";
 import type { KubernetesObject } from "../../cli/lib/charts/kubernetes.ts";
 import { fleetOrRefuse } from "../../plan/stack-files.ts";
 import { startCluster, type Cluster } from "../kits/control-plane/cluster.ts";
+import { withGateway } from "../kits/control-plane/crds.ts";
 import { login, TraefikLab } from "../kits/traefik/lab.ts";
 import { afterwards } from "../services/afterwards.ts";
 import { ask } from "../services/ask.ts";
@@ -20,8 +21,8 @@ const services = fleetOrRefuse(join(root, "config/fixtures/valid/ways-in")).site
 
 const hostsOf = {
   public: ["shop.example.org", "stock.example.org"],
-  tunnel: ["blog.example.com", "ingress.example.com", "route.apps.example.com"],
-  private: ["office.home.home.arpa", "ingress.home.arpa", "route.apps.home.arpa"],
+  tunnel: ["blog.example.com", "ingress.example.com", ...(withGateway ? ["route.apps.example.com"] : [])],
+  private: ["office.home.home.arpa", "ingress.home.arpa", ...(withGateway ? ["route.apps.home.arpa"] : [])],
   admin: ["drafts.home.home.arpa"],
   "k3s-traefik": ["weather.cabin.home.arpa"],
 } as const;

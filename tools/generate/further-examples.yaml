@@ -16,7 +16,10 @@ fleet:
   state: { copyAt: the NAS at site-b }
 site:
   forwards: { lan.home.arpa: [10.0.20.1] }
-  ssh: { user: admin }
+  ssh:
+    user: admin
+    jumpHost:
+      { address: 192.0.2.7, hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFOVJtx5noboPwuxEGJsK+2DplvDXJqhiSzu7I5SxM3z }
   exceptions:
     - rule: container-not-privileged
       resource: Deployment cameras/recorder

@@ -1,8 +1,14 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isRecord, listAt, objectsIn, textAt, type KubernetesObject } from "../../../cli/lib/charts/kubernetes.ts";
-import { crdFiles } from "../proofs/chart-data.ts";
+import { crdFiles, isLeftOut } from "../proofs/chart-data.ts";
 import type { Api } from "./api.ts";
+
+/** Whether the CRDs of the Gateway API are at hand. */
+export const withGateway = !isLeftOut("traefik-crds");
+
+export const isDefinable = ({ apiVersion }: KubernetesObject): boolean =>
+  withGateway || !apiVersion.startsWith("gateway.networking.k8s.io/");
 
 const kindOf = (apiVersion: string, kind: string): string => `${apiVersion.split("/")[0] ?? ""}/${kind}`;
 

@@ -154,3 +154,13 @@ export function crdFiles(): string[] {
 export function isRecord(value: unknown): value is Json {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
+
+/** Charts that the folder need not have. Any other that it lacks fails its tests. */
+const optional = ["traefik-crds", "tempo", "prometheus-smartctl-exporter"];
+
+/** Whether what needs this chart is left out, which is then said. */
+export function isLeftOut(chart: string): boolean {
+  if (!optional.includes(chart) || chartData(chart) !== undefined) return false;
+  console.log(`        skipped: what needs the chart ${chart}, which ISTHMUS_CHARTS does not have`);
+  return true;
+}

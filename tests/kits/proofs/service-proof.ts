@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { ServiceContext, Service } from "@isthmus/core";
+import { isLeftOut } from "./chart-data.ts";
 import {
   checkObject,
   checkRelease,
@@ -22,6 +23,7 @@ export function itFits(service: Service, contexts: Readonly<Record<string, () =>
         this.skip();
       }
       const { releases, objects } = renderService(service, context());
+      if (releases.some(({ plan }) => isLeftOut(plan.chart.name))) this.skip();
       const problems = [
         ...releases.flatMap(({ plan, values }) => checkRelease(plan, values)),
         ...objects.flatMap(({ manifest }) => checkObject(manifest)),

@@ -7,7 +7,7 @@ import type { ServicePlan } from "../../../plan/service-plans.ts";
 import { Authority } from "../../services/certificates.ts";
 import { installedFolder } from "../../services/installed.ts";
 import type { Cluster } from "../control-plane/cluster.ts";
-import { define, definitionsOf } from "../control-plane/crds.ts";
+import { define, definitionsOf, isDefinable, withGateway } from "../control-plane/crds.ts";
 import { Programs } from "../control-plane/processes.ts";
 import { rendered } from "./rendered.ts";
 
@@ -46,7 +46,8 @@ export class TraefikLab {
     for (const service of services) {
       const ofChart = service.service.endsWith("traefik") ? (await rendered(service)).objects : [];
       const ours = service.objects.flatMap(({ manifest }) => this.inLab(manifest));
-      for (const object of [...ofChart, ...ours]) await api.apply(await api.within(object, service.namespace));
+      const known = [...ofChart, ...ours].filter(isDefinable);
+      for (const object of known) await api.apply(await api.within(object, service.namespace));
     }
   }
 
@@ -64,7 +65,7 @@ export class TraefikLab {
     const admin = readFileSync(join(folder, "admin.kubeconfig"), "utf8");
     writeFileSync(kubeconfig, admin.replace(/token: .*/, `token: ${String(getAt(data, "status.token"))}`));
     const local = flags
-      .filter((flag) => !tooNew.test(flag))
+      .filter((flag) => !tooNew.test(flag) && (withGateway || !flag.includes("kubernetesgateway")))
       .map((flag) => flag.replace("address=:", `address=${this.address}:`).replace("=10.", "=127."));
     const program = join(installedFolder("traefik"), "bin/traefik");
     const quietAndQuick = ["--global.checkNewVersion=false", "--providers.providersThrottleDuration=100ms"];
