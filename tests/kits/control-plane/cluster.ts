@@ -184,6 +184,8 @@ const etcdArguments = ({ folder, etcd }: Paths, peers: number): readonly string[
 function apiServerArguments({ folder, etcd, apiPort }: Paths, settings: ClusterSettings): readonly string[] {
   const own = {
     "etcd-servers": etcd,
+    // Debian's etcd cannot report the progress of watches. Streamed lists then fail, and KWOK sees changes only when it lists again.
+    "feature-gates": "WatchList=false",
     "secure-port": String(apiPort),
     "bind-address": "127.0.0.1",
     "cert-dir": join(folder, "certificates"),
