@@ -7,8 +7,9 @@ import type { Api } from "./api.ts";
 /** Whether the CRDs of the Gateway API are at hand. */
 export const withGateway = !isLeftOut("traefik-crds");
 
+/** Whether a CRD of its kind can be had here: those of k3s come with k3s alone. */
 export const isDefinable = ({ apiVersion }: KubernetesObject): boolean =>
-  withGateway || !apiVersion.startsWith("gateway.networking.k8s.io/");
+  !apiVersion.startsWith("helm.cattle.io/") && (withGateway || !apiVersion.startsWith("gateway.networking.k8s.io/"));
 
 const kindOf = (apiVersion: string, kind: string): string => `${apiVersion.split("/")[0] ?? ""}/${kind}`;
 
