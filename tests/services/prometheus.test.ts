@@ -208,7 +208,7 @@ describe("measurements and alerts of two sites, by the real Prometheus and nginx
       const { "Secret/rules": rules, "Secret/configuration": configuration } = heldByPrometheus(name);
       const file = join(lab.folder, "rules.yaml");
       writeFileSync(file, rules?.["isthmus-rules.yaml"] ?? "");
-      assert.match((await execa("promtool", ["check", "rules", file])).stdout, /SUCCESS: 1\d rules found/);
+      assert.match((await execa("promtool", ["check", "rules", file])).stdout, /SUCCESS: 2\d rules found/);
       const config = join(lab.folder, "prometheus.yaml");
       writeFileSync(config, configuration?.["prometheus.yaml"] ?? "");
       assert.match((await execa("promtool", ["check", "config", "--syntax-only", config])).stdout, /SUCCESS/);
