@@ -107,8 +107,15 @@ function through(proxy: Client, host: KnownHost): Promise<NonNullable<ConnectCon
     }, dialTimeout);
     proxy.forwardOut("127.0.0.1", 0, host.host, host.port, (error, channel) => {
       clearTimeout(timer);
-      if (error === undefined) resolve(channel);
-      else reject(new UnreachableError(where, notForwarded(error, host)));
+      if (error !== undefined) {
+        reject(new UnreachableError(where, notForwarded(error, host)));
+        return;
+      }
+      // Unlike a socket it stays half open when the host goes down, and the client would wait for ever for it to close.
+      channel.once("end", () => {
+        channel.close();
+      });
+      resolve(channel);
     });
   });
 }

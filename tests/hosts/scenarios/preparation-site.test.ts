@@ -7,6 +7,7 @@ import process from "node:process";
 import { execa } from "execa";
 import { parseDocument } from "yaml";
 import { runAsTold } from "../../../components/remote/run.ts";
+import { ConnectionLostError, runOverSsh } from "../../../components/remote/ssh.ts";
 import { Fleet, must } from "../../kits/engine/harness.ts";
 import { backendUrl } from "../../kits/engine/workspace.ts";
 import { repository } from "../../kits/fleets/two-sites.ts";
@@ -105,6 +106,12 @@ describe("a new fleet of fresh machines behind a jump host", function () {
     must(await up());
     assert.equal(await k3s(), running);
     assert.match((await isthmus("status", "home", "--config", file("homelab"))).stdout, /agent-1/);
+  });
+
+  it("notices at once that a host behind the jump host has gone", async function () {
+    this.timeout(30_000);
+    const host = { name: "agent-1", ...site.host("agent-1").connection, proxy: site.host("jump").connection };
+    await assert.rejects(runOverSsh(host, { command: "cat; kill -9 $PPID", input: "" }), ConnectionLostError);
   });
 
   it("says which of the two hosts, or which secret, is wrong", async () => {
