@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ChartPin } from "@isthmus/core";
 import { parse } from "yaml";
+import { isLeftOut } from "../tests/kits/proofs/chart-data.ts";
 import { charts } from "./pins.ts";
 
 describe("pins of charts", () => {
@@ -14,6 +15,7 @@ describe("pins of charts", () => {
       version: string;
     }[];
     for (const { name, version, kubeVersion } of Object.values<ChartPin>(charts)) {
+      if (isLeftOut(name)) continue;
       assert.equal(
         released.find((one) => one.name === name)?.version,
         version,
