@@ -22,6 +22,13 @@ describe("findings of a schema", () => {
     ]);
   });
 
+  it("take a misspelt key for the option that has one like it", () => {
+    const schema = z.union([z.strictObject({ none: z.string() }), z.strictObject({ restic: z.string() })]);
+    assert.deepEqual(told(schema, { restik: "a" }), [
+      ["unknown-key", `${at}/restik`, '"restik" is not known here', "did you mean `restic`? Known: restic"],
+    ]);
+  });
+
   it("suggest nothing where no key is like it", () => {
     assert.deepEqual(told(z.strictObject({ memory: z.string().optional() }), { wallpaper: 1 }), [
       ["unknown-key", `${at}/wallpaper`, '"wallpaper" is not known here', "remove `wallpaper`. Known: memory"],

@@ -101,7 +101,7 @@ function nearestOption(issue: z.core.$ZodIssueInvalidUnion, union: Parsed): Told
   const alike = issue.errors
     .map((issues, index) => ({ issues, schema: options[index] as z.ZodType | undefined }))
     .filter(({ issues }) => issues.length > 0 && !issues.some(isOfAnotherKind))
-    .sort((a, b) => mistakes(a.issues) - mistakes(b.issues));
+    .sort((a, b) => mistakes(a.issues) - mistakes(b.issues) || misspelt(b) - misspelt(a));
   const [nearest] = alike;
   if (nearest !== undefined && isRecord(union.value)) {
     return nearest.issues.flatMap((inner) => toFindings(inner, { ...union, schema: nearest.schema }));
@@ -116,6 +116,12 @@ function nearestOption(issue: z.core.$ZodIssueInvalidUnion, union: Parsed): Told
 
 const mistakes = (issues: readonly z.core.$ZodIssue[]): number =>
   issues.reduce((sum, issue) => sum + (issue.code === "unrecognized_keys" ? issue.keys.length : 1), 0);
+
+/** How many unknown keys resemble one of this option's own. */
+const misspelt = ({ issues, schema }: { issues: readonly z.core.$ZodIssue[]; schema: z.ZodType | undefined }): number =>
+  issues
+    .flatMap((issue) => (issue.code === "unrecognized_keys" && issue.path.length === 0 ? issue.keys : []))
+    .filter((key) => nearestName(key, knownKeys(schema)) !== undefined).length;
 
 /** The value is a text where a map is expected, or the like. */
 function isOfAnotherKind(issue: z.core.$ZodIssue): boolean {
