@@ -225,7 +225,8 @@ function unusedChoices({ instance, from, use }: ConfiguredService, used: readonl
     }));
 }
 
-const isSingle = (name: CapabilityName): boolean =>
+/** Whether a site may have only one provider of it. */
+export const isSingle = (name: CapabilityName): boolean =>
   capabilities.some((capability) => capability.name === name && capability.onlyOne === true);
 
 const summaryOf = (name: CapabilityName): string =>

@@ -1,5 +1,5 @@
 import {
-  capabilities,
+  capabilityNames,
   getAt,
   hashOf,
   keyText,
@@ -10,6 +10,7 @@ import {
   type SiteFacts,
   type Workload,
 } from "@isthmus/core";
+import { isSingle } from "../bindings.ts";
 import { defineRule } from "../rules.ts";
 import type { ServicePlan } from "../service-plans.ts";
 
@@ -49,8 +50,7 @@ export function checkHostPorts(services: readonly ServicePlan[], site: SiteFacts
 
 /** That one of them has to go is another rule's finding. */
 const excludeEachOther = (one: ServicePlan, other: ServicePlan): boolean =>
-  one !== other &&
-  capabilities.some(({ name, onlyOne }) => onlyOne === true && name in one.offers && name in other.offers);
+  one !== other && capabilityNames.some((name) => isSingle(name) && name in one.offers && name in other.offers);
 
 interface Container {
   readonly ports?: readonly {
