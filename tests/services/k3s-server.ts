@@ -76,8 +76,13 @@ export class K3sServer {
   /** Runs a script as the program does over SSH. */
   async run(script: Script, parameters: Parameters, killed?: Strike): Promise<Told> {
     const call = { script, host: "server-1", parameters, secretNames: [], user: "root" };
+    return await this.runCommand(renderCommand(call), renderInput({ script }, {}), killed);
+  }
+
+  /** Runs a shell command as a person does whose kubectl reaches the cluster. */
+  async runCommand(command: string, input: string, killed?: Strike): Promise<Told> {
     if (killed !== undefined) writeFileSync(join(this.folder, killed.at), killed.call);
-    const told = await this.here(renderCommand(call), renderInput({ script }, {}));
+    const told = await this.here(command, input);
     if (killed !== undefined)
       await until(
         `it was killed ${killed.at} ${killed.call}:\n${told.said}`,
@@ -85,11 +90,6 @@ export class K3sServer {
         { timeoutMs: 1_000 },
       );
     return told;
-  }
-
-  /** Runs a file as a person does whose kubectl reaches the cluster. */
-  async runFile(file: string, args: readonly string[], input: string): Promise<Told> {
-    return await this.here(["exec bash", file, ...args].join(" "), input);
   }
 
   /** Its programs and its files lie over those of this machine, for this command alone. */

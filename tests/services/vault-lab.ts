@@ -119,8 +119,10 @@ export class VaultLab {
   }
 
   /** As a person does it whose kubectl reaches the cluster. */
-  async restore(snapshot: string, formerKeys: string): Promise<Told> {
-    return await this.own.server.runFile(restoreScript, [snapshot], `${formerKeys}\n`);
+  async restore(snapshot: string, formerKeys: string, strike?: Strike): Promise<Told> {
+    // It gives up, and says what it waited for, before the test does.
+    const command = `WAIT_SECONDS=120 exec bash ${restoreScript} ${snapshot}`;
+    return await this.own.server.runCommand(command, `${formerKeys}\n`, strike);
   }
 
   /** Who leads, as soon as somebody does. */

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { listAt, mapAt, textAt, type Json } from "../../cli/lib/charts/kubernetes.ts";
 import { inOrder } from "../kits/in-order.ts";
@@ -11,7 +11,7 @@ import { heldIn } from "./held.ts";
 import { installedFolder, installMissing } from "./installed.ts";
 import { give, start, workFolder } from "./process.ts";
 import { packagesMissing, requireAll } from "./programs.ts";
-import { requireVaultLab, tokenOf, VaultLab } from "./vault-lab.ts";
+import { filesIn, requireVaultLab, tokenOf, VaultLab } from "./vault-lab.ts";
 
 const site = siteOf("site-a");
 const template = mapAt(objectOf(site, "CronJob", "snapshots"), "spec", "jobTemplate", "spec", "template", "spec");
@@ -136,20 +136,49 @@ describe("snapshots of Vault, by the real OpenBao, rclone and MinIO", function (
     assert.ok(left.includes(first) && !left.some((name) => name.endsWith("old.snap")), left.join(", "));
   });
 
-  // As docs/guide/restore.md has it.
-  it("bring back what was in a cluster that is lost, into a new one with another key", async () => {
+  const snapshotFile = (): string => join(job.volume("snapshot"), "vault.snap");
+
+  it("are refused when they are cut short, before anything is changed", async () => {
     const [snapshot = ""] = await stored();
+    await run(["rclone", "copyto", `store:backups-site-a/${snapshot}`, "/snapshot/vault.snap"]);
+    const cut = `${snapshotFile()}.cut`;
+    writeFileSync(cut, readFileSync(snapshotFile()).subarray(0, -20));
+    const before = await lab.kept();
+    const { code, said } = await lab.restore(cut, "another-key");
+    assert.equal(code, 1);
+    assert.match(said, /is no snapshot, or not all of one/);
+    assert.deepEqual(await lab.kept(), before);
+  });
+
+  // As docs/guide/restore.md has it.
+  it("bring back what was in a cluster that is lost, into a new one with another key, wherever the restore is killed", async () => {
     await lab.beginAnew();
     const { code, printed, said } = await lab.setUp();
     assert.equal(code, 0, said);
     assert.notEqual(printed.trim(), formerKey);
     assert.equal((await lab.as(await lab.people(), "GET", "kv/data/apps/one")).status, 404);
 
-    await run(["rclone", "copyto", `store:backups-site-a/${snapshot}`, "/snapshot/vault.snap"]);
-    const restored = await lab.restore(join(job.volume("snapshot"), "vault.snap"), formerKey);
+    for (const call of ["remove-peer", "snapshot restore", "/vault/data/replaced-"]) {
+      const killed = await lab.restore(snapshotFile(), formerKey, { at: "after", call });
+      assert.equal(killed.code, null, call);
+    }
+    await restoresWhatWasKept(formerKey);
+    const putAside = lab.vault.pods.map((pod) => filesIn(pod).filter((name) => name.startsWith("replaced-")).length);
+    assert.deepEqual(putAside.sort(), [0, 1, 1]);
+    const again = await lab.setUp();
+    assert.equal(again.code, 0, again.said);
+  });
+
+  it("take back what was written since, in the same cluster and with its key", async () => {
+    const written = await lab.as(await lab.people(), "PUT", "kv/data/apps/one", { data: { value: "spoilt" } });
+    assert.equal(written.status, 200);
+    await restoresWhatWasKept("");
+  });
+
+  async function restoresWhatWasKept(keys: string): Promise<void> {
+    const restored = await lab.restore(snapshotFile(), keys);
     assert.equal(restored.code, 0, `${restored.printed}\n${restored.said}\n${lab.vault.said}`);
     await lab.open();
-    await lab.leader();
     const token = await lab.people();
     // A store with versions needs a moment after a start.
     let told: unknown;
@@ -159,7 +188,7 @@ describe("snapshots of Vault, by the real OpenBao, rclone and MinIO", function (
     }).catch((error: unknown) => {
       throw new Error(`${String(error)}: ${JSON.stringify(told)}`);
     });
-    const again = await lab.setUp();
-    assert.equal(again.code, 0, again.said);
-  });
+    const raft = await lab.as(token, "GET", "sys/storage/raft/configuration");
+    assert.equal(listAt(raft, "data", "config", "servers").length, 3);
+  }
 });

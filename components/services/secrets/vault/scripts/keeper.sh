@@ -23,13 +23,15 @@ server() {
 # It looks again at its certificate and its log only when it gets this signal, which ends the others.
 look_again() { kill -HUP "$(server)"; }
 
-# A server that joins others takes the first key for its answer to them, and is opened by a later round.
+# A server that joins others refuses keys until it has found them, and then stays with the first that it gets, also a wrong one: so no
+# second key follows one that came too early. It is opened by a later round.
 open_server() {
   status=0
   vault status >/dev/null 2>&1 || status=$?
   [ "$status" = 2 ] || return "$status"
   while IFS= read -r key || [ -n "$key" ]; do
     now=$(printf %s "$key" | vault write sys/unseal key=- 2>&1 >/dev/null) || true
+    case $now in *'not initialized'*) break ;; esac
   done <"$keys"
   if vault status >/dev/null 2>&1; then
     echo 'opened the server'
