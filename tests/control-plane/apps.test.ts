@@ -26,7 +26,8 @@ describe("apps on a real control plane", function () {
     const share = { storageClassName: "nfs-client", accessModes: ["ReadWriteMany"], capacity: { storage: "10Gi" } };
     const spec = { ...share, nfs: { server: "nas", path: "/" }, claimRef: { namespace: "shop", name: "uploads" } };
     await api.apply({ apiVersion: "v1", kind: "PersistentVolume", metadata: { name: "share" }, spec });
-    await site.settled();
+    const waiting = (await site.settled()).filter(({ node }) => node === undefined);
+    assert.deepEqual(waiting, []);
   });
 
   async function nodesOf(namespace: string, component = "main") {

@@ -243,7 +243,8 @@ function controllerArguments(
     "use-service-account-credentials": "true",
     // k3s' own controllers do what these would.
     controllers: "*,-service-lb-controller,-node-route-controller,-cloud-node-lifecycle-controller",
-    // Every 15 s by default, which tests would wait for.
+    // Both every 15 s by default, which tests would wait for.
+    "pvclaimbinder-sync-period": "2s",
     "horizontal-pod-autoscaler-sync-period": "1s",
     "leader-elect": "false",
     "bind-address": "127.0.0.1",

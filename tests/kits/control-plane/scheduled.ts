@@ -18,7 +18,7 @@ import type { ProgramFiles } from "./programs.ts";
 import { registeredObjects } from "./registered.ts";
 import { settingsOf } from "./site.ts";
 import { controllerOf } from "./templates.ts";
-import { classesOf, localPath, provision } from "./volumes.ts";
+import { claimOfVolume, claimsOfPod, classesOf, localPath, provision } from "./volumes.ts";
 
 export interface Clocks {
   readonly apiServerArguments: readonly string[];
@@ -148,8 +148,9 @@ export async function settled(cluster: Cluster): Promise<readonly SeenPod[]> {
   let since = Date.now();
   for (;;) {
     cluster.check();
-    const pods = (await cluster.api.list({ apiVersion: "v1", kind: "Pod" })).map(seen);
-    const undecided = pods.filter(({ node, because }) => node === undefined && because === undefined);
+    const objects = await cluster.api.list({ apiVersion: "v1", kind: "Pod" });
+    const pods = objects.map(seen);
+    const undecided = await undecidedOf(cluster.api, objects);
     const incomplete = await incompleteIn(cluster.api);
     const now = pods.map(({ name, node, because, leaving }) => `${name} ${node ?? typeof because} ${leaving}`).join();
     if (now !== before || undecided.length + incomplete.length > 0) since = Date.now();
@@ -162,6 +163,25 @@ export async function settled(cluster: Cluster): Promise<readonly SeenPod[]> {
     await sleep(500);
   }
 }
+
+/**
+ * Pods without a node that the scheduler has not judged yet, or only turned away because a claim was not bound, although each of
+ * their claims has a volume: the controller that binds them may take until its next round.
+ */
+async function undecidedOf(api: Api, pods: readonly KubernetesObject[]): Promise<readonly SeenPod[]> {
+  const waiting = pods.filter((pod) => seen(pod).node === undefined);
+  if (waiting.length === 0) return [];
+  const volumes = await api.list({ apiVersion: "v1", kind: "PersistentVolume" });
+  const reserved = new Set(volumes.map(claimOfVolume));
+  return waiting.flatMap((pod) => {
+    const one = seen(pod);
+    const hasVolumes = claimsOfPod(pod).every((claim) => reserved.has(claim));
+    return one.because === undefined || (hasVolumes && aboutBinding.test(one.because)) ? [one] : [];
+  });
+}
+
+/** https://github.com/kubernetes/kubernetes/tree/v1.34.3/pkg/scheduler/framework/plugins/volumebinding */
+const aboutBinding = /unbound immediate PersistentVolumeClaims|didn't find available persistent volumes/;
 
 /** Controllers that have not made, or not replaced, the pods that they are to make. */
 async function incompleteIn(api: Api): Promise<readonly string[]> {

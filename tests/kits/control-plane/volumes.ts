@@ -86,19 +86,21 @@ function volume(claim: KubernetesObject, { name, path, follows }: StorageClassFa
 export async function freeAsLonghorn(api: Api, node: string): Promise<void> {
   const volumes = await api.list({ apiVersion: "v1", kind: "PersistentVolume" });
   const movable = new Set(
-    volumes
-      .filter((one) => textAt(one, "spec", "csi", "driver") !== undefined)
-      .map(
-        (one) =>
-          `${textAt(one, "spec", "claimRef", "namespace") ?? ""}/${textAt(one, "spec", "claimRef", "name") ?? ""}`,
-      ),
+    volumes.filter((one) => textAt(one, "spec", "csi", "driver") !== undefined).map(claimOfVolume),
   );
   for (const pod of await api.list({ apiVersion: "v1", kind: "Pod" })) {
-    const claims = listAt(pod, "spec", "volumes").flatMap(
-      (one) => textAt(one, "persistentVolumeClaim", "claimName") ?? [],
-    );
-    const holds = claims.some((claim) => movable.has(`${pod.metadata.namespace ?? ""}/${claim}`));
+    const holds = claimsOfPod(pod).some((claim) => movable.has(claim));
     const leaving = textAt(pod.metadata, "deletionTimestamp") !== undefined;
     if (textAt(pod, "spec", "nodeName") === node && leaving && holds) await api.remove(pod, "?gracePeriodSeconds=0");
   }
 }
+
+/** The claim that a volume is bound to or reserved for, as `namespace/name`. */
+export const claimOfVolume = (volume: KubernetesObject): string =>
+  ["namespace", "name"].map((key) => textAt(volume, "spec", "claimRef", key)).join("/");
+
+/** The claims of a pod, as `namespace/name`. */
+export const claimsOfPod = (pod: KubernetesObject): readonly string[] =>
+  listAt(pod, "spec", "volumes")
+    .flatMap((one) => textAt(one, "persistentVolumeClaim", "claimName") ?? [])
+    .map((claim) => `${pod.metadata.namespace ?? ""}/${claim}`);
