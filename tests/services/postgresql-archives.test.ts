@@ -5,12 +5,20 @@ import { userInfo } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { execa } from "execa";
+import { exampleFolder } from "../../cli/lib/examples.ts";
+import { alertsOf } from "../../components/services/data/cloudnative-pg/alerts.ts";
+import type { CnpgArgs } from "../../components/services/data/cloudnative-pg/schema.ts";
+import { summaryRules } from "../../components/services/observability/monitoring/alert-rules.ts";
+import { fleetOrRefuse } from "../../plan/stack-files.ts";
+import { alertsFire } from "../kits/alerts/promtool.ts";
 import { inOrder } from "../kits/in-order.ts";
 import { until } from "../kits/lab/command.ts";
+import { withoutCharts } from "../kits/proofs/chart-data.ts";
 import { afterwards } from "./afterwards.ts";
 import { archiveOf, barmanOptions, madeAt, sourceOf, targetTimeOf } from "./barman.ts";
 import { installedFolder, installMissing } from "./installed.ts";
 import { postgresqlMissing, postgresqlPrograms } from "./postgresql-cluster.ts";
+import { exporter, replicationMetrics } from "./postgresql-exporter.ts";
 import { asNobody, freePort, giveAll, start, workFolder, type Running } from "./process.ts";
 import { packagesMissing, requireAll } from "./programs.ts";
 
@@ -26,7 +34,7 @@ describe("archives of databases, by the real PostgreSQL and Barman", function ()
   before(async function () {
     requireAll(this, [
       ...postgresqlMissing(),
-      ...packagesMissing({ "barman-cloud-backup": "barman-cli-cloud" }),
+      ...packagesMissing({ "barman-cloud-backup": "barman-cli-cloud", [exporter]: exporter, promtool: "prometheus" }),
       ...installMissing("minio"),
     ]);
     bin = postgresqlPrograms() ?? "";
@@ -98,10 +106,11 @@ describe("archives of databases, by the real PostgreSQL and Barman", function ()
     return { port, running };
   }
 
-  const psql = (port: number, sql: string): string[] => {
-    const target = `host=${file("sockets")} port=${port} user=postgres dbname=postgres`;
-    return ["--no-psqlrc", "--tuples-only", "--no-align", "--quiet", "--command", sql, target];
-  };
+  const target = (port: number): string => `host=${file("sockets")} port=${port} user=postgres dbname=postgres`;
+  const psql = (port: number, sql: string): string[] => [
+    ...["--no-psqlrc", "--tuples-only", "--no-align", "--quiet"],
+    ...["--command", sql, target(port)],
+  ];
   const ask = async ({ port }: Server, sql: string): Promise<string> =>
     (await must(join(bin, "psql"), psql(port, sql))).trim();
 
@@ -126,6 +135,12 @@ describe("archives of databases, by the real PostgreSQL and Barman", function ()
   const first = { time: new Date("2026-12-24T10:51:07Z"), archive: "main-20261224-105107" };
   let leading: Server;
   let goodTime = "";
+  /** What an exporter gave of each, where the chart with its queries is at hand. */
+  const scraped = new Map<"source" | "copy" | "promoted", ReadonlyMap<string, string>>();
+  async function scrape(name: "source" | "copy" | "promoted", { port }: Server): Promise<void> {
+    if (withoutCharts === undefined)
+      scraped.set(name, await replicationMetrics(`${target(port)} sslmode=disable`, folder.path));
+  }
 
   it("a new cluster finds its archive empty, and has its log and a copy there", async () => {
     const made = madeAt(first.time, {}, { endpoint });
@@ -205,9 +220,41 @@ describe("archives of databases, by the real PostgreSQL and Barman", function ()
     await until("it has arrived", async () => (await ask(standby, photos)) === "before,later", { timeoutMs: 60_000 });
     const insert = "insert into photos values ('here')";
     assert.match((await run(join(bin, "psql"), psql(standby.port, insert))).out, /read-only transaction/);
+    await scrape("source", leading);
+    await scrape("copy", standby);
     await leading.running.stop("SIGKILL");
     assert.equal(await ask(standby, "select pg_promote()"), "t");
     await ask(standby, insert);
     assert.equal(await ask(standby, photos), "before,here,later");
+    await scrape("promoted", standby);
+  });
+
+  it(`raises the split-brain alert while the copy and its source are both written, and not while one is${withoutCharts === undefined ? "" : ` (skipped: ${withoutCharts})`}`, function () {
+    if (withoutCharts !== undefined) this.skip();
+    const [, siteB] = fleetOrRefuse(exampleFolder("multi-site-ha")).model.sites;
+    const { namespace, args } = siteB!.services.find(({ instance }) => instance === "cloudnative-pg")!;
+    const metric = "cnpg_pg_replication_in_recovery";
+    const [source, copy, promoted] = (["source", "copy", "promoted"] as const).map((name) =>
+      scraped.get(name)?.get(metric),
+    );
+    // Site A is away from minute 10 to 30, and the copy is promoted in minute 20. Site B's own `main` is always written.
+    const series = {
+      [`${metric}{namespace="elsewhere",pod="of-site-a-1"}`]: `${source}x9 stale _x19 ${source}x10`,
+      [`${metric}{namespace="${namespace}",pod="copy-of-site-a-1"}`]: `${copy}x19 ${promoted}x20`,
+      [`${metric}{namespace="${namespace}",pod="main-1"}`]: `${source}x40`,
+    };
+    // One evaluator stands for both sites: this is what site B fetches of site A's summary.
+    const record = "site:postgres_written:count";
+    const fetched = { record, expr: `${record}{cluster="of-site-a"}`, labels: { site: "site-a", cluster: "main" } };
+    const alert = "DatabaseWrittenTwice";
+    alertsFire(
+      { rules: alertsOf({ namespace, args: args as CnpgArgs }), recorded: [...summaryRules, fetched] },
+      series,
+      [
+        { alert, at: "9m", labels: [] },
+        { alert, at: "29m", labels: [] },
+        { alert, at: "33m", labels: [{}] },
+      ],
+    );
   });
 });
