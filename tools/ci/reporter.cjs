@@ -1,5 +1,5 @@
 "use strict";
-// Mocha's own report, what took long, and one line with the counts for `.ci/run` (file named by ISTHMUS_COUNTS).
+// Mocha's own report, what took long, and for `.ci/run` the counts and the failures (files named by ISTHMUS_COUNTS and ISTHMUS_FAILURES).
 const { appendFileSync } = require("node:fs");
 const { relative } = require("node:path");
 const { Spec, Dot } = require("mocha").reporters;
@@ -32,7 +32,8 @@ module.exports = class CountingReporter extends Base {
       // Once more, and short: of a long log often the end alone is kept.
       for (const line of failed) console.log(`  failed: ${line}`);
       console.log(`  time: ${seconds(Date.now() - began)}`);
-      const counts = process.env.ISTHMUS_COUNTS;
+      const { ISTHMUS_COUNTS: counts, ISTHMUS_FAILURES: summary } = process.env;
+      if (summary) appendFileSync(summary, failed.map((line) => `FAILED: ${line}\n`).join(""));
       if (counts) appendFileSync(counts, `${passes} ${failures} ${pending}\n`);
     });
   }
