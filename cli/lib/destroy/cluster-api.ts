@@ -95,7 +95,9 @@ export class ClusterApi {
         ...(accept === undefined ? {} : { Accept: accept }),
       };
       const signal = AbortSignal.timeout(answerWithinMilliseconds);
-      const asked = request(new URL(path, this.server), { method, headers, signal, ...this.#tls }, (response) => {
+      // A connection for each request: the server may be closing one that was kept.
+      const options = { method, headers, signal, agent: false, ...this.#tls };
+      const asked = request(new URL(path, this.server), options, (response) => {
         const parts: Buffer[] = [];
         response.on("data", (part: Buffer) => parts.push(part));
         response.on("error", reject);

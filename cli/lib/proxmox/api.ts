@@ -1,7 +1,7 @@
 /** A client of https://pve.proxmox.com/pve-docs/api-viewer/, for what the provider does not do. */
 import { existsSync, readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
-import { request } from "node:https";
+import { request, type RequestOptions } from "node:https";
 import { text } from "node:stream/consumers";
 import { rootCertificates } from "node:tls";
 import { UserError } from "@isthmus/core";
@@ -80,12 +80,23 @@ export class ProxmoxApi {
       rejectUnauthorized: this.settings.acceptAnyCertificate === undefined,
       signal: AbortSignal.timeout(this.timeoutMs),
     };
-    const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      request(url, options, resolve)
-        .on("error", reject)
-        .end(posts ? form : undefined);
-    });
+    const response = await responseTo(url, options, posts ? form : undefined);
     return { response, body: await text(response) };
+  }
+}
+
+/**
+ * The server may close a kept connection just as a request is sent on it. A read is then sent again; a change, which must not be sent
+ * twice, has a connection of its own. https://nodejs.org/docs/latest-v20.x/api/http.html#requestreusedsocket
+ */
+async function responseTo(url: URL, options: RequestOptions, body?: string): Promise<IncomingMessage> {
+  const onItsOwn = { ...options, agent: false };
+  const sent = request(url, options.method === "GET" ? options : onItsOwn);
+  try {
+    return await new Promise((resolve, reject) => sent.on("response", resolve).on("error", reject).end(body));
+  } catch (error) {
+    if (!sent.reusedSocket || (error as NodeJS.ErrnoException).code !== "ECONNRESET") throw error;
+    return await responseTo(url, onItsOwn);
   }
 }
 

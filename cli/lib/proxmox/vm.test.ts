@@ -38,6 +38,12 @@ describe("the client of Proxmox", () => {
     assert.deepEqual(await remote().pending(), []);
   });
 
+  it("is not put off by a kept connection that the server closes", async () => {
+    proxmox.closesKeptConnections = true;
+    await remote().powerCycle();
+    assert.deepEqual(await remote().pending(), []);
+  });
+
   it("leaves another VM with the same id alone", async () => {
     vm.name = "nas";
     await assert.rejects(remote().powerCycle(), /no VM 201 with the name server-1/);

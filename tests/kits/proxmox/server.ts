@@ -20,8 +20,13 @@ export class FakeProxmox {
   asked: string[] = [];
   /** Runs before each answer: it may wait, or throw a `Refused`. */
   beforeAnswer: ((route: string) => unknown) | undefined;
+  /** Closes a connection just as a second request is sent on it, as any server may. */
+  closesKeptConnections = false;
   readonly #deviations: string[] = [];
+  readonly #used = new WeakSet<object>();
   readonly #server = createServer((request, response) => {
+    if (this.closesKeptConnections && this.#used.has(request.socket)) return void request.socket.destroy();
+    this.#used.add(request.socket);
     this.#answer(request).then(
       (data) => response.end(JSON.stringify({ data })),
       (error: unknown) =>
@@ -38,6 +43,7 @@ export class FakeProxmox {
     });
     beforeEach(() => {
       [this.world, this.asked, this.beforeAnswer] = [new World(), [], undefined];
+      this.closesKeptConnections = false;
     });
     after(() => {
       this.#server.close().closeAllConnections();
