@@ -12,7 +12,7 @@ import { inOrder } from "../kits/in-order.ts";
 import { until } from "../kits/lab/command.ts";
 import { withoutCharts } from "../kits/proofs/chart-values.ts";
 import { afterwards } from "./afterwards.ts";
-import { K3sServer } from "./k3s-server.ts";
+import { K3sServer, type Strike } from "./k3s-server.ts";
 import { packagesMissing, programFile, requireAll, rootMissing } from "./programs.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -34,6 +34,7 @@ const claim: KubernetesObject = {
   kind: "PersistentVolumeClaim",
   metadata: { name: "library", namespace: "photos" },
 };
+const albums = { ...claim, metadata: { ...claim.metadata, name: "albums" } };
 
 describe("Longhorn's objects in a real cluster", function () {
   inOrder(this);
@@ -72,6 +73,8 @@ describe("Longhorn's objects in a real cluster", function () {
   /** What Longhorn says once it has all of a backup. */
   const filled = (volume: KubernetesObject) =>
     cluster.api.merge(volume, { status: { restoreInitiated: true, restoreRequired: false } }, "/status");
+  const runRestore = (args: readonly string[], killed?: Strike) =>
+    server.runCommand(["exec bash", restore, ...args].join(" "), "", killed);
   const prepare = async (told: object = {}) => {
     assert.ok(preparing !== undefined);
     return await server.run(withCommon(preparing.script), { ...preparing.parameters, ...told });
@@ -127,7 +130,6 @@ describe("Longhorn's objects in a real cluster", function () {
   it("keep volumes as they are when their class is made anew with other parameters", async () => {
     const [usual] = ofKind("StorageClass", "longhorn-replicated");
     assert.ok(usual !== undefined);
-    const old = { ...claim, metadata: { ...claim.metadata, name: "albums" } };
     const volume = { apiVersion: "v1", kind: "PersistentVolume", metadata: { name: "pvc-1" } };
     const size = { storage: "1Gi" };
     const common = { accessModes: ["ReadWriteOnce"], storageClassName: usual.metadata.name };
@@ -137,11 +139,11 @@ describe("Longhorn's objects in a real cluster", function () {
       ...volume,
       spec: { ...common, capacity: size, claimRef, persistentVolumeReclaimPolicy: "Retain", csi },
     });
-    await cluster.api.apply({ ...old, spec: { ...common, volumeName: "pvc-1", resources: { requests: size } } });
-    await until("it is bound", async () => textAt(await found(old), "status", "phase") === "Bound");
+    await cluster.api.apply({ ...albums, spec: { ...common, volumeName: "pvc-1", resources: { requests: size } } });
+    await until("it is bound", async () => textAt(await found(albums), "status", "phase") === "Bound");
     await cluster.api.remove(usual);
     await cluster.api.apply({ ...usual, parameters: { ...mapAt(usual, "parameters"), numberOfReplicas: "2" } });
-    assert.equal(textAt(await found(old), "status", "phase"), "Bound");
+    assert.equal(textAt(await found(albums), "status", "phase"), "Bound");
     assert.equal(textAt(await found(volume), "status", "phase"), "Bound");
   });
 
@@ -164,14 +166,14 @@ describe("Longhorn's objects in a real cluster", function () {
       snapshotCreatedAt: "2026-12-24T01:00:00Z",
     };
     await cluster.api.merge(made, { status: { ...status, labels: { KubernetesStatus: kubernetes } } }, "/status");
-    const { code, printed, said } = await server.runFile(restore, [], "");
+    const { code, printed, said } = await runRestore([]);
     assert.equal(code, 0, said);
     assert.equal(printed, `photos/albums\tbackup-1a2b\t2026-12-24T01:00:00Z\t${size}\tpvc-1\n`);
   });
 
   it("fill a claim from a backup, which keeps its own words, and leave the volume that it had", async () => {
     const restored = own("Volume", "restored-1a2b");
-    const asked = server.runFile(restore, ["photos/albums", "backup-1a2b"], "");
+    const asked = runRestore(["photos/albums", "backup-1a2b"]);
     await until("the volume is asked for", async () => (await found(restored)) !== undefined);
     assert.deepEqual((await found(restored))?.["spec"], {
       size: String(2 ** 30),
@@ -186,12 +188,9 @@ describe("Longhorn's objects in a real cluster", function () {
     await filled(restored);
     const { code, said, printed } = await asked;
     assert.equal(code, 0, `${said}${printed}`);
-    const albums = await found({ ...claim, metadata: { ...claim.metadata, name: "albums" } });
-    assert.deepEqual(
-      [textAt(albums, "spec", "volumeName"), textAt(albums, "status", "phase")],
-      ["restored-1a2b", "Bound"],
-    );
-    assert.deepEqual(mapAt(albums, "spec", "resources", "requests"), { storage: "1Gi" });
+    const now = await found(albums);
+    assert.deepEqual([textAt(now, "spec", "volumeName"), textAt(now, "status", "phase")], ["restored-1a2b", "Bound"]);
+    assert.deepEqual(mapAt(now, "spec", "resources", "requests"), { storage: "1Gi" });
     const before = await found({ apiVersion: "v1", kind: "PersistentVolume", metadata: { name: "pvc-1" } });
     assert.equal(textAt(before, "status", "phase"), "Released");
   });
@@ -208,7 +207,7 @@ describe("Longhorn's objects in a real cluster", function () {
     };
     await cluster.api.merge(made, { status }, "/status");
     await cluster.api.merge(lost, { status: { storageClassName: "longhorn-replicated" } }, "/status");
-    const asked = server.runFile(restore, ["photos/films", "backup-3c4d"], "");
+    const asked = runRestore(["photos/films", "backup-3c4d"]);
     const restored = own("Volume", "restored-3c4d");
     await until("the volume is asked for", async () => (await found(restored)) !== undefined);
     await filled(restored);
@@ -218,12 +217,54 @@ describe("Longhorn's objects in a real cluster", function () {
     assert.deepEqual([storageClassName, volumeName], ["longhorn-replicated", "restored-3c4d"]);
   });
 
+  const volumeOfAlbums = async () => textAt(await found(albums), "spec", "volumeName");
+  const restoring = async (
+    name: string,
+    longhornDoes: (volume: KubernetesObject) => Promise<unknown>,
+    killed?: Strike,
+  ) => {
+    const asked = runRestore(["photos/albums", "backup-1a2b"], killed);
+    await until(`${name} is asked for`, async () => (await found(own("Volume", name))) !== undefined);
+    await longhornDoes(own("Volume", name));
+    return await asked;
+  };
+
+  it("leave the claim as it is where Longhorn cannot read the backup", async () => {
+    const status = { restoreInitiated: true, restoreRequired: true, robustness: "faulted" };
+    const { code, said } = await restoring("restored-1a2b-2", (one) => cluster.api.merge(one, { status }, "/status"));
+    assert.equal(code, 1);
+    assert.match(said, /^Longhorn could not read backup-1a2b, and photos\/albums is as it was/);
+    assert.equal(await volumeOfAlbums(), "restored-1a2b");
+  });
+
+  it("fill a claim from the same backup again, go on after a kill while the claim is gone, and keep a volume that would go with it", async () => {
+    const former = { apiVersion: "v1", kind: "PersistentVolume", metadata: { name: "restored-1a2b" } };
+    await cluster.api.merge(former, { spec: { persistentVolumeReclaimPolicy: "Delete" } });
+    await cluster.api.merge(albums, { metadata: { labels: { app: "albums" } } });
+    assert.equal((await restoring("restored-1a2b-3", filled, { at: "after", call: "delete pvc" })).code, null);
+    assert.equal(await found(albums), undefined);
+
+    const { code, said } = await runRestore(["photos/albums", "backup-1a2b"]);
+    assert.equal(code, 0, said);
+    assert.equal(await volumeOfAlbums(), "restored-1a2b-3");
+    assert.deepEqual(mapAt(await found(albums), "metadata", "labels"), { app: "albums" });
+    assert.equal(textAt(await found(former), "spec", "persistentVolumeReclaimPolicy"), "Retain");
+  });
+
+  it("refuse a backup that is not there, and a claim that is not Longhorn's", async () => {
+    const absent = await runRestore(["photos/albums", "backup-0000"]);
+    assert.match(absent.said, /^there is no complete backup backup-0000/);
+    const local = await runRestore(["photos/library", "backup-1a2b"]);
+    assert.match(local.said, /^photos\/library has the StorageClass \S+, which is not one of Longhorn's/);
+    assert.deepEqual([absent.code, local.code], [1, 1]);
+  });
+
   it("are not touched while something uses the claim", async () => {
     await cluster.accountIn("photos");
     const volumes = [{ name: "films", persistentVolumeClaim: { claimName: "films" } }];
     const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "player", namespace: "photos" } };
     await cluster.api.apply({ ...pod, spec: { containers: [{ name: "a", image: "a" }], volumes } });
-    const { code, said } = await server.runFile(restore, ["photos/films", "backup-1a2b"], "");
+    const { code, said } = await runRestore(["photos/films", "backup-1a2b"]);
     assert.equal(code, 1);
     assert.match(said, /^photos\/films is in use by player: stop them first/);
   });
