@@ -108,7 +108,7 @@ describe("evaluate", () => {
     assert.throws(() => evaluate([], { config: ["x"] }), /the configuration of the policies has mistakes/);
   });
 
-  it("takes time in proportion to the resources", () => {
+  it("takes time in proportion to the resources @slow", () => {
     const many = (count: number) =>
       Array.from({ length: count }, (_, index) => ({ ...ingressRoute, urn: `${ingressRoute.urn}-${index}` }));
     const time = (count: number) => {
@@ -122,7 +122,7 @@ describe("evaluate", () => {
     assert.ok(large < 4 * small * 3, `500 take ${small} ms, 2,000 take ${large} ms`);
   });
 
-  it("loads nothing of Pulumi, so that preview stays fast", () => {
+  it("loads nothing of Pulumi, so that preview stays fast @slow", () => {
     const script =
       'import { createRequire } from "node:module"; await import("./index.ts");' +
       "console.log(JSON.stringify(Object.keys(createRequire(import.meta.url).cache).filter((file) => file.includes('@pulumi'))));";

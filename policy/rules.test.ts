@@ -101,7 +101,7 @@ describe("rules", () => {
     );
   });
 
-  it("answer whatever a resource holds, and never throw", () => {
+  it("answer whatever a resource holds, and never throw @slow", () => {
     const types = [...new Set(compliant.map((one) => one.type)), "kubernetes:networking.k8s.io/v1:Ingress"];
     const mixed = fc.letrec((tie) => ({
       value: fc.oneof(

@@ -9,7 +9,7 @@ import { budgetOf, disksOf, fleetOf, isOutcome } from "./fleet.ts";
 /** All that concerns one site alone: a stack knows nothing of the others, nor of errands there. */
 const atOneSite = ["pod", "node", "host", "internet", "dns"];
 
-describe("a fleet that is read off a stack's components", function () {
+describe("a fleet that is read off a stack's components @slow", function () {
   this.timeout(60_000);
 
   for (const name of ["", "examples/ha-pi-proxmox", "examples/three-pi"]) {

@@ -11,7 +11,7 @@ const found = (value: unknown) => messages(refuseSecrets({ what: "it", root: "va
 const plain = (at: string) => [`it: ${at} holds a secret as plain text`];
 
 describe("secrets in nested data", () => {
-  it("are none in anything that the charts of the default stacks render", () => {
+  it("are none in anything that the charts of the default stacks render @slow", () => {
     const charts = join(import.meta.dirname, "../../facts/charts");
     const files = readdirSync(charts, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".json"));
     const objects = files.flatMap((file) => listAt(JSON.parse(readFileSync(join(charts, file), "utf8")), "rendered"));
