@@ -4,7 +4,7 @@ import { releaseType, siteType, subject, type PolicyResource } from "./resource.
 import { notSeen, pass, urlOf, type Enforcement, type Outcome, type Rule } from "./rule.ts";
 import { exceptionsInOrder } from "./rules/safety/exceptions-in-order.ts";
 import { setUp, type PackSetup, type RuleSetup, type SetupOptions } from "./setup.ts";
-import { sourceOf, viewOf, type StackView } from "./stack-view.ts";
+import { groupBy, sourceOf, viewOf, type StackView } from "./stack-view.ts";
 
 /** How many results of each kind a rule gave. */
 export interface Counts {
@@ -68,7 +68,8 @@ export function evaluate(resources: readonly PolicyResource[], options: Evaluati
   const setup = setUp(options);
   const stack = viewOf(new Map(resources.map((resource) => [resource.urn, resource])), setup);
   const exceptions = [...setup.exceptions, ...stack.ofType(siteType).flatMap(exceptionsOf)];
-  const said = setup.rules.flatMap((one) => resources.flatMap((resource) => answersTo(one, resource, stack)));
+  const said: Answer[] = [];
+  for (const one of setup.rules) for (const resource of resources) said.push(...answersTo(one, resource, stack));
   const answers = said.map((answer) => withException(answer, exceptions, today));
   return summarise(setup.rules, [...answers, ...ofExceptions({ setup, exceptions, said, today }, stack)]);
 }
@@ -78,9 +79,9 @@ export const dayOf = (moment: Date): string => moment.toISOString().slice(0, 10)
 
 /** The results of one rule for one resource: none if it is disabled or does not apply. */
 export function answersTo(setup: RuleSetup, resource: PolicyResource, stack: StackView): Answer[] {
-  const { rule, enforcement, settings } = setup;
+  const { rule, enforcement } = setup;
   if (enforcement === "disabled") return [];
-  return outcomesOf({ rule, settings }, resource, stack).map((outcome) => ({
+  return outcomesOf(setup, resource, stack).map((outcome) => ({
     rule,
     enforcement,
     resource,
@@ -134,6 +135,7 @@ const nowhere: PolicyResource = {
 /** Answers as counts and failures. */
 export function summarise(setups: readonly RuleSetup[], answers: readonly Answer[]): Evaluation {
   const failures = answers.flatMap(toFailure);
+  const byRule = groupBy(answers, ({ rule }) => rule);
   return {
     rules: setups.map(({ rule, enforcement }) => ({
       rule: rule.id,
@@ -142,7 +144,7 @@ export function summarise(setups: readonly RuleSetup[], answers: readonly Answer
       enforcement,
       remediation: rule.fix,
       ...urlOf(rule),
-      counts: countOf(answers.filter((answer) => answer.rule === rule)),
+      counts: countOf(byRule.get(rule) ?? []),
     })),
     failures,
     blocked: failures.some((failure) => failure.enforcement === "mandatory"),

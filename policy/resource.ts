@@ -1,4 +1,4 @@
-import { revealed } from "@isthmus/core";
+import { onceEach, revealed } from "@isthmus/core";
 
 export type Props = Readonly<Record<string, unknown>>;
 
@@ -38,13 +38,13 @@ export function isRecord(value: unknown): value is Props {
 
 /** The record at a path below `value`, or an empty one. */
 export function recordAt(value: unknown, ...keys: readonly string[]): Props {
-  const found = valueAt(value, ...keys);
+  const found = valueAt(value, keys);
   return isRecord(found) ? found : {};
 }
 
 /** The list at a path below `value`, or an empty one. */
 export function listAt(value: unknown, ...keys: readonly string[]): readonly unknown[] {
-  const found = valueAt(value, ...keys);
+  const found = valueAt(value, keys);
   return Array.isArray(found) ? found : [];
 }
 
@@ -63,28 +63,28 @@ export const textsAt = (value: unknown, ...keys: readonly string[]): readonly st
 
 /** The text at a path below `value`, or `undefined`. */
 export function textAt(value: unknown, ...keys: readonly string[]): string | undefined {
-  const found = valueAt(value, ...keys);
+  const found = valueAt(value, keys);
   return typeof found === "string" ? found : undefined;
 }
 
 /** The number at a path below `value`, also where it is written as text, or `undefined`. */
 export function numberAt(value: unknown, ...keys: readonly string[]): number | undefined {
-  const found = valueAt(value, ...keys);
+  const found = valueAt(value, keys);
   if (typeof found !== "number" && typeof found !== "string") return undefined;
   return found === "" || Number.isNaN(Number(found)) ? undefined : Number(found);
 }
 
-function valueAt(value: unknown, ...keys: readonly string[]): unknown {
+function valueAt(value: unknown, keys: readonly string[]): unknown {
   let found = revealed(value);
   for (const key of keys) found = isRecord(found) ? revealed(found[key]) : undefined;
   return found;
 }
 
 /** The Kubernetes kind of a resource that is an object of a cluster, or `undefined`. */
-export function kubernetesKind(resource: PolicyResource): string | undefined {
+export const kubernetesKind = onceEach((resource: PolicyResource): string | undefined => {
   if (!resource.type.startsWith("kubernetes:") || resource.type.startsWith("kubernetes:helm.sh/")) return undefined;
   return textAt(resource.props, "kind") ?? resource.type.slice(resource.type.lastIndexOf(":") + 1);
-}
+});
 
 /** The namespace of an object; one that names none stands in the provider's, which is `default` unless somebody says another. */
 export const namespaceOf = ({ props }: PolicyResource): string => textAt(props, "metadata", "namespace") ?? "default";

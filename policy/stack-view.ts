@@ -41,15 +41,13 @@ export function viewOf(
   return view;
 }
 
-function groupBy<K>(
-  resources: Iterable<PolicyResource>,
-  key: (resource: PolicyResource) => K,
-): ReadonlyMap<K, readonly PolicyResource[]> {
-  const groups = new Map<K, PolicyResource[]>();
-  for (const resource of resources) {
-    const group = groups.get(key(resource));
-    if (group === undefined) groups.set(key(resource), [resource]);
-    else group.push(resource);
+/** `Map.groupBy`, which Node.js 20 does not have. */
+export function groupBy<Each, Key>(all: Iterable<Each>, keyOf: (each: Each) => Key): ReadonlyMap<Key, readonly Each[]> {
+  const groups = new Map<Key, Each[]>();
+  for (const each of all) {
+    const group = groups.get(keyOf(each));
+    if (group === undefined) groups.set(keyOf(each), [each]);
+    else group.push(each);
   }
   return groups;
 }

@@ -42,12 +42,21 @@ function collect(node: Node, into: Node[]): void {
   }
 }
 
+/** Every node is given the same scripts, and parsing one takes longer than all that rules then do with it. */
+const parsedTexts = new Map<string, unknown>();
+
 /** What a text of several lines holds, if it is YAML of maps and lists; the parts of a stream as a list. */
 function embedded(text: string): unknown {
-  if (!text.includes("\n") || !/^\s*(- )?["']?[\w./-]+["']?:(\s|$)/m.test(text)) return undefined;
+  if (!text.includes("\n")) return undefined;
+  if (!parsedTexts.has(text)) parsedTexts.set(text, parsed(text));
+  return parsedTexts.get(text);
+}
+
+function parsed(text: string): unknown {
+  if (!/^[ \t]*(- )?["']?[\w./-]+["']?:(\s|$)/m.test(text)) return undefined;
   try {
     const documents = parseAllDocuments(text, { logLevel: "silent", strict: false, uniqueKeys: false });
-    if (!Array.isArray(documents) || documents.some((document) => document.errors.length > 0)) return undefined;
+    if (documents.some((document) => document.errors.length > 0)) return undefined;
     const values = documents.map((document) => lookedUpLater(document).toJS({ maxAliasCount: 100 }) as unknown);
     return values.length === 1 ? values[0] : values;
   } catch {
@@ -67,6 +76,9 @@ function lookedUpLater(document: Document): Document {
 export function pathText(root: string, keys: readonly string[]): string {
   return keys.reduce((path, key) => (key.startsWith("[") ? `${path}${key}` : `${path}.${key}`), root);
 }
+
+/** The same of a place in a resource's own properties: `spec.replicas`. */
+export const placeOf = ({ keys }: Pick<Node, "keys">): string => pathText("", keys).slice(1);
 
 /** The path of the first value below `value` that only the deployment will know. */
 export function firstUnknown(root: string, value: unknown): string | undefined {

@@ -3,6 +3,7 @@ import { flag, preset, several, wholeNumber } from "../lib/command/option.ts";
 import { config } from "../lib/command/shared.ts";
 
 const json = flag("print one JSON document");
+const check = flag("fail if a target is missed");
 const rounds = preset(wholeNumber("count", "how often each is measured, alternating; the best result counts", 1), 3);
 
 const preview = declare({
@@ -21,15 +22,32 @@ const preview = declare({
   run: async (given) => (await import("./run/bench.ts")).preview(given),
 });
 
+const policy = declare({
+  name: "policy",
+  summary: "measures what the policies add to a preview, in process and under the engine (Linux)",
+  arguments: {},
+  options: {
+    nodes: preset(several(wholeNumber("counts", "machines of each fleet", 1)), [6, 300, 1000]),
+    rounds,
+    quick: flag("measure only the preview in process, which needs no Pulumi CLI"),
+    json,
+    check,
+  },
+  examples: ["bench policy --nodes 6 --check"],
+  finding: "with --check: the target was missed",
+  needs: ["Pulumi CLI"],
+  run: async (given) => (await import("./run/bench.ts")).policy(given),
+});
+
 const bootstrap = declare({
   name: "bootstrap",
   summary: "measures how fast clusters come up, compared with the simplest script",
   arguments: {},
-  options: { rounds, json, check: flag("fail if a target is missed") },
+  options: { rounds, json, check },
   examples: ["bench bootstrap --rounds 1 --check"],
   finding: "with --check: a target was missed",
   needs: ["root", "Pulumi CLI"],
   run: async (given) => (await import("./run/bench.ts")).bootstrap(given),
 });
 
-export const command: Group = { name: "bench", summary: "measures what Isthmus costs", commands: [preview, bootstrap] };
+export const command: Group = { name: "bench", summary: "measures what Isthmus costs", commands: [preview, policy, bootstrap] };

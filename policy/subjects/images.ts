@@ -32,22 +32,25 @@ function searched(root: unknown): readonly ImageUse[] {
   const nodes = nodesOf(root);
   const inParts = new Set(nodes.filter(isImageInParts).map((node) => node.value));
   const stated = nodes.flatMap((node): ImageUse[] => {
-    const at = pathText("", node.keys);
-    if (isRecord(node.value)) return inParts.has(node.value) ? fromParts(at, node.value) : [];
+    const at = () => pathText("", node.keys);
+    if (isRecord(node.value)) return inParts.has(node.value) ? fromParts(at(), node.value) : [];
     if (node.holder !== undefined && inParts.has(node.holder)) return [];
-    if (isWholeImage(node)) return [fromWhole(at, node.value, partsBeside(node))];
-    return isLoneTag(node) ? [fromLoneTag(at, node)] : [];
+    if (isWholeImage(node)) return [fromWhole(at(), node.value, partsBeside(node))];
+    return isLoneTag(node) ? [fromLoneTag(at(), node)] : [];
   });
   const known = new Set(stated.map(({ written }) => written));
   return [
     ...stated,
-    ...nodes.flatMap((node) =>
+    ...nodes.filter(mayTell).flatMap((node) =>
       imagesToldIn(textsOf(node))
         .filter((image) => !known.has(image))
         .map((image) => fromWhole(pathText("", node.keys), image, { inParts: false })),
     ),
   ];
 }
+
+/** Most texts are single words, and an image in a text has a tag or a flag. */
+const mayTell = ({ value }: Node): boolean => (typeof value === "string" ? /:|image/.test(value) : Array.isArray(value));
 
 /** Arguments are read together: one may say what the next one is. */
 function textsOf({ keys, value }: Node): readonly string[] {
@@ -69,13 +72,13 @@ function isImageInParts(node: Node): boolean {
   const { value } = node;
   if (!isRecord(value)) return false;
   const says = (key: string) => isSaid(revealed(value[key]));
-  if (["repository", "registry", "tag", "digest", "sha", "reference"].some(says) && node.keys.some(isImageWord))
+  if (node.keys.some(isImageWord) && ["repository", "registry", "tag", "digest", "sha", "reference"].some(says))
     return true;
   return says("repository") && ["tag", "digest", "sha", "pullPolicy", "imagePullPolicy"].some((key) => key in value);
 }
 
 function isImageWord(key: string): boolean {
-  return /^(images?|.*Images?)$/.test(key);
+  return /(^i|I)mages?$/.test(key);
 }
 
 function isSaid(value: unknown): value is string | number {
@@ -137,7 +140,7 @@ function fromWhole(at: string, reference: string, beside: Beside): ImageUse {
 
 /** A tag that stands by itself, such as `operator: {tag: latest}`: all that can be said of it is the tag. */
 function isLoneTag(node: Node): boolean {
-  return /^(tag|imageTag|.+ImageTag)$/.test(lastKey(node)) && isSaid(node.value) && !isNamedBeside(node);
+  return isSaid(node.value) && /(^tag|^imageTag|ImageTag)$/.test(lastKey(node)) && !isNamedBeside(node);
 }
 
 function isNamedBeside(node: Node): boolean {

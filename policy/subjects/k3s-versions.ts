@@ -1,4 +1,4 @@
-import { isUnknown, revealed, revealedThroughout } from "@isthmus/core";
+import { isUnknown, onceEach, revealed } from "@isthmus/core";
 import { kubernetesKind, recordAt, recordsAt, textAt, type PolicyResource } from "../resource.ts";
 import { nodesOf } from "../walk.ts";
 
@@ -13,14 +13,14 @@ export interface BroughtVersion {
 }
 
 /** Of a cluster of Isthmus, a plan of k3s' upgrade controller, or a command that runs k3s' installer. */
-export function versionBrought(resource: PolicyResource): BroughtVersion | undefined {
+export const versionBrought = onceEach((resource: PolicyResource): BroughtVersion | undefined => {
   const { type, props } = resource;
   if (type === "isthmus:k3s:Cluster")
     return brought(recordAt(props, "settings")["version"], "server", "kubernetes.version");
   if (type.startsWith("kubernetes:upgrade.cattle.io/") && kubernetesKind(resource) === "Plan")
     return brought(recordAt(props, "spec")["version"], isForServers(resource) ? "server" : "agent", "spec.version");
   return type.startsWith("command:") ? installed(resource) : undefined;
-}
+});
 
 const brought = (version: unknown, of: BroughtVersion["of"], key: string): BroughtVersion => ({
   version: typeof version === "string" && version !== "" ? version : undefined,
@@ -41,7 +41,7 @@ const isForServers = ({ props }: PolicyResource): boolean =>
 function installed({ props }: PolicyResource): BroughtVersion | undefined {
   const open = ["create", "update"].find((key) => isUnknown(revealed(props[key])));
   if (open !== undefined) return { version: undefined, isUnknown: true, of: "server", key: open };
-  const texts = nodesOf(revealedThroughout(props))
+  const texts = nodesOf(props)
     .map(({ value }) => value)
     .filter((value) => typeof value === "string");
   const environment = recordAt(props, "environment");

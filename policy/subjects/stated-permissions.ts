@@ -1,4 +1,4 @@
-import type { Permission } from "@isthmus/core";
+import { onceEach, type Permission } from "@isthmus/core";
 import { faultOfReason } from "../reason.ts";
 import {
   kubernetesKind,
@@ -18,7 +18,7 @@ import { bindingFacts, roleFacts, type BindingFacts, type RoleFacts } from "./rb
 /** An object with its kind, which a program may leave to the type of the resource. */
 const whole = (resource: PolicyResource): Props => ({ ...resource.props, kind: kubernetesKind(resource) });
 
-export const roleOf = (resource: PolicyResource): RoleFacts => roleFacts(whole(resource), namespaceOf(resource));
+export const roleOf = onceEach((role: PolicyResource): RoleFacts => roleFacts(whole(role), namespaceOf(role)));
 export const bindingOf = (resource: PolicyResource): BindingFacts =>
   bindingFacts(whole(resource), namespaceOf(resource));
 

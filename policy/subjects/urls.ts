@@ -1,7 +1,7 @@
 import { familyOf, isUnknown, parseAddress } from "@isthmus/core";
 import { kubernetesKind, recordAt, textAt, type PolicyResource, type Props } from "../resource.ts";
 import type { StackView } from "../stack-view.ts";
-import { nodesOf, pathText } from "../walk.ts";
+import { nodesOf, placeOf } from "../walk.ts";
 import { inputsOf } from "./inputs.ts";
 
 /** Somebody who is spoken to. */
@@ -25,29 +25,27 @@ const vocabularies = ["www.w3.org", "json-schema.org", "schemas.xmlsoap.org", "p
 
 /** Whom a resource has somebody speak to. */
 export function peersOf(resource: PolicyResource, stack: StackView): readonly Peer[] {
-  return Object.entries(partsOf(resource)).flatMap(([part, value]) =>
-    nodesOf(value).flatMap(({ keys, value: text }): Peer[] => {
-      const at = pathText(part, keys);
-      if (isUnknown(text)) return places.test(keys.at(-1) ?? part) ? [{ at, unknown: true }] : [];
-      if (typeof text !== "string" || !text.includes("://")) return [];
-      const found = [...text.matchAll(inTheOpen)]
+  return nodesOf(contentOf(resource))
+    .filter(({ value }) => typeof value === "string" && (value.includes("://") || isUnknown(value)))
+    .filter(({ keys }) => keys[0] !== "metadata" || keys[1] === "annotations")
+    .flatMap((node): Peer[] => {
+      const at = placeOf(node);
+      if (isUnknown(node.value)) return places.test(at) ? [{ at, unknown: true }] : [];
+      const found = [...String(node.value).matchAll(inTheOpen)]
         .filter(([, , host = ""]) => !vocabularies.includes(host) && !isNear(host, stack))
         .map(([, scheme = "", host = "", port = ""]) => ({ at, open: `${scheme}${host}${port}` }));
       return found.length === 0 ? [{ at }] : found;
-    }),
-  );
+    });
 }
 
-/** Without what only describes an object; what Secrets hold, as it is meant. */
-function partsOf(resource: PolicyResource): Props {
-  const { metadata, ...parts } = inputsOf(resource);
-  const annotations = recordAt(metadata, "annotations");
-  if (kubernetesKind(resource) !== "Secret") return { ...parts, "metadata.annotations": annotations };
-  const data = Object.entries(recordAt(parts, "data")).map(([key, text]) => [
+/** What Secrets hold, as it is meant. */
+function contentOf(resource: PolicyResource): Props {
+  if (kubernetesKind(resource) !== "Secret") return inputsOf(resource);
+  const data = Object.entries(recordAt(resource.props, "data")).map(([key, text]) => [
     key,
     typeof text === "string" && !isUnknown(text) ? Buffer.from(text, "base64").toString() : text,
   ]);
-  return { data: Object.fromEntries(data) as Props, stringData: parts["stringData"] };
+  return { data: Object.fromEntries(data) as Props, stringData: resource.props["stringData"] };
 }
 
 /** The machine itself, or something in the cluster, by one of the names that pods have for it. */

@@ -1,6 +1,6 @@
 import { isUnknown } from "@isthmus/core";
 import { isRecord, textsAt, type PolicyResource } from "../resource.ts";
-import { nodesOf, pathText } from "../walk.ts";
+import { nodesOf, placeOf, type Node } from "../walk.ts";
 import { inputsOf } from "./inputs.ts";
 
 /** What somebody may do at Vault. */
@@ -16,16 +16,18 @@ const block = /\bpath\s+\\?"([^"\\]*)\\?"\s*\{([^}]*)\}/g;
 
 /** The parts of Vault's policies wherever they stand, as HCL or as JSON: https://developer.hashicorp.com/vault/docs/concepts/policies */
 export function grantsOf(resource: PolicyResource): readonly Grant[] {
-  return nodesOf(inputsOf(resource)).flatMap(({ keys, value }): Grant[] => {
-    const at = pathText("", keys).slice(1);
+  const nodes = nodesOf(inputsOf(resource));
+  return (resource.type.startsWith("vault:") ? nodes : nodes.filter(hasCapabilities)).flatMap((node): Grant[] => {
+    const { keys, value } = node;
+    const at = placeOf(node);
     const key = keys.findLast((one) => !one.startsWith("[")) ?? "";
-    if (isUnknown(value)) return isPolicyOfVault(resource, key) ? [{ at, path: undefined, capabilities: [] }] : [];
+    if (isUnknown(value)) return /^(policy|policies|tokenPolicies)$/.test(key) ? [{ at, path: undefined, capabilities: [] }] : [];
     if (isRecord(value) && "capabilities" in value && keys.includes("path"))
       return [{ at, path: key, capabilities: textsAt(value, "capabilities") }];
     // The policy `root` stands in no text: it may do everything.
-    if (/policies$/i.test(key) && resource.type.startsWith("vault:") && textsAt({ value }, "value").includes("root"))
+    if (/policies$/i.test(key) && textsAt({ value }, "value").includes("root"))
       return [{ at, path: "*", capabilities: ["root"] }];
-    if (typeof value !== "string" || !value.includes("capabilities")) return [];
+    if (typeof value !== "string") return [];
     return [...value.replaceAll(comment, "").matchAll(block)].map(([, path = "", inside = ""]) => ({
       at,
       path,
@@ -34,5 +36,5 @@ export function grantsOf(resource: PolicyResource): readonly Grant[] {
   });
 }
 
-const isPolicyOfVault = ({ type }: PolicyResource, key: string): boolean =>
-  type.startsWith("vault:") && /^(policy|policies|tokenPolicies)$/.test(key);
+const hasCapabilities = ({ value }: Node): boolean =>
+  typeof value === "string" ? value.includes("capabilities") : isRecord(value) && "capabilities" in value;

@@ -1,7 +1,7 @@
 import { isUnknown } from "@isthmus/core";
 import { recordAt, textAt, type PolicyResource } from "../resource.ts";
 import type { StackView } from "../stack-view.ts";
-import { nodesOf, pathText, type Node } from "../walk.ts";
+import { nodesOf, placeOf } from "../walk.ts";
 import { inputsOf } from "./inputs.ts";
 import { keyOf, wordsOf } from "./secret-keys.ts";
 
@@ -15,6 +15,7 @@ export interface Verification {
 export function verificationsOf(resource: PolicyResource, stack: StackView): readonly Verification[] {
   if (isStated(resource, stack)) return [];
   return nodesOf(inputsOf(resource)).flatMap((node): Verification[] => {
+    if (typeof node.value === "object") return [];
     const flag = typeof node.value === "string" ? /^--([a-z][\w-]*)(?:=(\w+))?$/i.exec(node.value) : null;
     if (isUnknown(node.value) && inList.test(node.keys.slice(-2).join("")))
       return [{ at: placeOf(node), is: "unknown" }];
@@ -32,7 +33,6 @@ export function verificationsOf(resource: PolicyResource, stack: StackView): rea
   });
 }
 
-const placeOf = ({ keys }: Node): string => pathText("", keys).slice(1);
 
 /** An argument or a variable that may be such a switch. */
 const inList = /(args|command|env)\[\d+\]$/i;

@@ -63,7 +63,7 @@ export async function benchPreview(config: string, { sizes, rounds }: BenchOptio
 }
 
 /** `npx isthmus preview`, without npm. */
-function previewOf(folder: string): Promise<Run> {
+export function previewOf(folder: string): Promise<Run> {
   return runMeasured([script("../../cli/isthmus.js"), "preview", "--config", folder]);
 }
 

@@ -20,6 +20,19 @@ interface BootstrapOptions {
   readonly check: boolean;
 }
 
+interface PolicyOptions extends BootstrapOptions {
+  readonly nodes: readonly number[];
+  readonly quick: boolean;
+}
+
+export async function policy({ nodes, rounds, quick, json, check }: PolicyOptions): Promise<ExitCode> {
+  const { benchPolicy } = await import("../../../tools/bench/policy/policy.ts");
+  const { costText } = await import("../../../tools/bench/policy/result.ts");
+  const costs = await benchPolicy({ sizes: nodes, rounds, engine: !quick });
+  say(json ? JSON.stringify(costs, null, 2) : costText(costs));
+  return check && costs.some(({ met }) => !met) ? exitCode.finding : exitCode.fine;
+}
+
 export async function bootstrap({ rounds, json, check }: BootstrapOptions): Promise<ExitCode> {
   const { benchBootstrap } = await import("../../../tools/bench/bootstrap/bootstrap.ts");
   const { resultText } = await import("../../../tools/bench/bootstrap/result.ts");

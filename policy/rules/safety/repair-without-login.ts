@@ -2,7 +2,7 @@ import { isUnknown, revealed, unique } from "@isthmus/core";
 import { recordsAt, serviceType, subject, textAt, textsAt, type PolicyResource } from "../../resource.ts";
 import { defineRule, fail, unknown, type Outcome } from "../../rule.ts";
 import { serviceOf, type StackView } from "../../stack-view.ts";
-import { nodesOf, pathText, type Node } from "../../walk.ts";
+import { nodesOf, placeOf, type Node } from "../../walk.ts";
 
 /** Settings that take the way in away that needs no login provider, and their value when they leave it. */
 const waysIn: Readonly<Record<string, { readonly open: boolean; readonly way: string }>> = {
@@ -24,7 +24,7 @@ export const repairWithoutLogin = defineRule({
   applies: (resource) => resource.type.startsWith("kubernetes:") && settingsIn(resource).length > 0,
   check: (resource, { stack }) =>
     settingsIn(resource).flatMap(({ node, open, way }): readonly Outcome[] => {
-      const at = pathText("", node.keys).slice(1);
+      const at = placeOf(node);
       if (isUnknown(node.value)) return [unknown(at)];
       if (String(node.value) === String(open)) return [];
       return providersBeside(resource, stack).map((provider) => {
@@ -36,8 +36,9 @@ export const repairWithoutLogin = defineRule({
 
 function settingsIn({ props }: PolicyResource) {
   return nodesOf(props).flatMap((node) => {
-    const known = Object.entries(waysIn).find(([name]) => name === nameOf(node));
-    return known === undefined ? [] : [{ node, ...known[1] }];
+    const name = nameOf(node);
+    const known = Object.hasOwn(waysIn, name) ? waysIn[name] : undefined;
+    return known === undefined ? [] : [{ node, ...known }];
   });
 }
 

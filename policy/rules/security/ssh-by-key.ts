@@ -2,7 +2,7 @@ import { isUnknown } from "@isthmus/core";
 import { defineRule, fail, notApplicable, pass, unknown, type Outcome } from "../../rule.ts";
 import { commandsOf, inputsOf } from "../../subjects/inputs.ts";
 import { isGiven, loginsOf } from "../../subjects/ssh.ts";
-import { nodesOf, pathText } from "../../walk.ts";
+import { nodesOf, placeOf } from "../../walk.ts";
 
 export const sshByKey = defineRule({
   id: "ssh-by-key",
@@ -25,9 +25,10 @@ export const sshByKey = defineRule({
       );
     });
     const machines = nodesOf(inputsOf(resource)).flatMap(({ keys, value }): Outcome[] => {
-      const at = pathText("", keys).slice(1);
-      if (isUnknown(value) && /data$|^ssh_pwauth$/i.test(keys.at(-1) ?? "")) return [unknown(at)];
-      if (keys.at(-1) !== "ssh_pwauth") return [];
+      const key = keys.at(-1) ?? "";
+      if (key !== "ssh_pwauth" && !(isUnknown(value) && /data$/i.test(key))) return [];
+      const at = placeOf({ keys });
+      if (isUnknown(value)) return [unknown(at)];
       if (!["true", "yes", "1"].includes(String(value).toLowerCase())) return [pass];
       return [
         fail(`${name}: ${at} lets people in by SSH with a password`, "Set `ssh_pwauth` to `false`.", { part: at }),

@@ -1,0 +1,6 @@
+description: One policy that does nothing, to measure what any pack costs.
+runtime:
+  name: nodejs
+  options:
+    typescript: false
+main: index.cjs
