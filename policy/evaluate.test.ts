@@ -108,6 +108,23 @@ describe("evaluate", () => {
     assert.throws(() => evaluate([], { config: ["x"] }), /the configuration of the policies has mistakes/);
   });
 
+  it("says what is wrong with the configuration as a whole, and with what all rules share", () => {
+    const findingsOf = (config: unknown) => {
+      try {
+        evaluate([], { rules: some, config });
+      } catch (error) {
+        if (error instanceof UserError) return error.findings.map(({ at, problem, fix }) => `${at} ${problem}. ${fix}`);
+      }
+      return [];
+    };
+    assert.deepEqual(findingsOf(7), ['policy-config.json# 7 is not a map of rules. Write {"<rule>": "advisory"}.']);
+    assert.deepEqual(findingsOf({ all: 7, "whole-pack": { publicClasses: [7], other: 1 } }), [
+      "policy-config.json#/all 7 is not a valid setting for a rule. Write `advisory`, `mandatory`, `disabled`, or a map with `enforcementLevel`.",
+      "policy-config.json#/whole-pack/publicClasses/0 Invalid input: expected string, received number; it says 7. Write `0` as described in policy/README.md.",
+      'policy-config.json#/whole-pack Unrecognized key: "other"; it says {"publicClasses":[7],"other":1}. Write `settings` as described in policy/README.md.',
+    ]);
+  });
+
   it("takes time in proportion to the resources @slow", () => {
     const many = (count: number) =>
       Array.from({ length: count }, (_, index) => ({ ...ingressRoute, urn: `${ingressRoute.urn}-${index}` }));
@@ -147,6 +164,17 @@ describe("fromEngine", () => {
       ["shop", "web", "b-a"],
     );
     assert.equal(evaluate(read).failures[0]?.from, "Pulumi.site-a.yaml#/services/shop");
+  });
+
+  it("reads what pulumi preview writes, each resource once and with its options", () => {
+    const [type, urn] = ["a:b:C", "urn:pulumi:a::b::a:b:C::it"];
+    const told = { urn: `${urn}2`, type, parent: urn, protect: true, ignoreChanges: ["x"] };
+    const steps = [{ newState: { urn, type } }, {}, { newState: { urn, type } }, { newState: told }];
+    assert.deepEqual(fromEngine({ steps }), [
+      { urn, type, name: "it", props: {}, options: { protect: false, ignoreChanges: [] } },
+      { urn: told.urn, type, name: "it2", parent: urn, props: {}, options: { protect: true, ignoreChanges: ["x"] } },
+    ]);
+    assert.deepEqual(fromEngine({ deployment: {} }), []);
   });
 
   it("says what is no state", () => {

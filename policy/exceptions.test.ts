@@ -3,6 +3,7 @@ import { evaluate } from "./evaluate.ts";
 import { compliant, deployment, site, spoiled } from "./fixtures/resources.ts";
 import { exceptionsInOrder } from "./rules/safety/exceptions-in-order.ts";
 import { containerNotPrivileged } from "./rules/security/container-not-privileged.ts";
+import { imageHasVersion } from "./rules/security/image-has-version.ts";
 
 const today = "2026-12-24";
 const container = (index: number) => ["props", "spec", "template", "spec", "containers", index];
@@ -67,5 +68,52 @@ describe("an exception", () => {
     const two = spoiled(privileged, container(1), { ...front, name: "back" });
     assert.deepEqual(judge({}, two).said, [`${about} covers 2 violations: container front, container back`]);
     assert.equal(judge({ part: "container back" }, two).said.length, 1);
+  });
+
+  it("says how to mend it", () => {
+    const fixOf = (change: object, target = privileged) => {
+      const config = { "whole-pack": { exceptions: [{ ...exception, ...change }] } };
+      const rules = [containerNotPrivileged, imageHasVersion, exceptionsInOrder];
+      return evaluate([target], { rules, config, today }).failures.find(({ rule }) => rule === exceptionsInOrder.id)
+        ?.fix;
+    };
+    const remove = "Remove it from `exceptions`:";
+    const two = spoiled(privileged, container(1), { ...front, name: "back" });
+    assert.deepEqual(
+      [
+        fixOf({ rule: "container-privileged" }),
+        fixOf({ reason: "needed" }),
+        fixOf({ until: "2026-12-23" }),
+        fixOf({ until: "2027-12-25" }),
+        fixOf({ until: "2027-12-26" }),
+        fixOf({}, deployment),
+        fixOf({}, spoiled(deployment, [...container(0), "image"], "nginx")),
+        fixOf({ resource: "Deployment web/wep" }),
+        fixOf({ part: "container back" }),
+        fixOf({}, two),
+      ],
+      [
+        "Did you mean `container-not-privileged`?",
+        "Say in `reason` why nothing is harmed by it.",
+        "Fix the violation and remove the exception, or review it and set a later `until`.",
+        undefined,
+        "Set `until` to a day within the next 366 days.",
+        `${remove} nothing violates the rule.`,
+        `${remove} nothing violates the rule.`,
+        `${remove} what violates the rule is "Deployment web/web".`,
+        `${remove} no such part of Deployment web/web violates the rule.`,
+        "Name the one that is meant with `part`; another one needs an exception of its own.",
+      ],
+    );
+  });
+
+  it("is not judged while that rule is disabled", () => {
+    const config = { "whole-pack": { exceptions: [exception] }, [exceptionsInOrder.id]: "disabled" };
+    assert.deepEqual(evaluate([], { rules: [exceptionsInOrder], config, today }).failures, []);
+  });
+
+  it("has no reason that puts the decision off", () => {
+    for (const word of ["TBD", "fixme", "xxx", "n/a", "later", "placeholder", "temporary"])
+      assert.match(judge({ reason: `the stick needs it (${word})` }).said.join(), /postpones the reason/);
   });
 });

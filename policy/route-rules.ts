@@ -1,5 +1,5 @@
 import { isUnknown } from "@isthmus/core";
-import { listAt, recordAt } from "./resource.ts";
+import { listAt, recordAt, textAt } from "./resource.ts";
 import {
   defineRule,
   notApplicable,
@@ -62,7 +62,7 @@ const whoServes = ({ className }: Route): string =>
 
 const leadsNowhere = ({ spec }: Route): boolean => {
   const services = listAt(spec, "services");
-  return services.length > 0 && services.every((service) => JSON.stringify(service).includes("noop@internal"));
+  return services.length > 0 && services.every((service) => textAt(service, "name") === "noop@internal");
 };
 
 /** Where something about a route is not known yet, it may still turn out well. */
@@ -70,7 +70,10 @@ function judged(found: readonly Outcome[], route: Route, { stack }: RuleContext<
   if (found.length === 0) return [pass];
   const { tls, parentRefs } = recordAt(route.object.props, "spec");
   const open =
-    firstUnknown(route.at, route.spec) ?? firstUnknown("spec.tls", tls) ?? firstUnknown("spec.parentRefs", parentRefs);
+    firstUnknown(route.at, route.spec) ??
+    firstUnknown("spec.tls", tls) ??
+    firstUnknown("spec.parentRefs", parentRefs) ??
+    route.open;
   if (open !== undefined && found.some(({ kind }) => kind !== "pass")) return [unknown(open)];
   return found.map((outcome) =>
     outcome.kind === "fail" ? { part: route.part, from: sourceOfWay(route, stack), ...outcome } : outcome,

@@ -9,6 +9,7 @@ import { toPlain } from "./engine-values.ts";
 import { compliant, release, resource, service, site, spoiled } from "./fixtures/resources.ts";
 import { answersTo } from "./evaluate.ts";
 import { firstUnknown } from "./walk.ts";
+import { pathsOf } from "./fixtures/answers.ts";
 import { changed, examplesOf } from "./fixtures/examples.ts";
 import { recordAt, type PolicyResource, type Props } from "./resource.ts";
 import type { Outcome, Rule } from "./rule.ts";
@@ -172,13 +173,4 @@ const failuresFor = (rule: Rule, resources: readonly PolicyResource[]): readonly
 function ask(resources: readonly PolicyResource[], asked: readonly Rule[] = rules) {
   const stack = viewOf(new Map(resources.map((one) => [one.urn, one])));
   return setUp({ rules: asked }).rules.flatMap((setup) => resources.flatMap((one) => answersTo(setup, one, stack)));
-}
-
-/** Every place in nested data. */
-function pathsOf(value: unknown): (string | number)[][] {
-  if (typeof value !== "object" || value === null) return [];
-  return Object.entries(value).flatMap(([key, item]) => {
-    const at = Array.isArray(value) ? Number(key) : key;
-    return [[at], ...pathsOf(item).map((path) => [at, ...path])];
-  });
 }

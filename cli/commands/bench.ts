@@ -50,4 +50,8 @@ const bootstrap = declare({
   run: async (given) => (await import("./run/bench.ts")).bootstrap(given),
 });
 
-export const command: Group = { name: "bench", summary: "measures what Isthmus costs", commands: [preview, policy, bootstrap] };
+export const command: Group = {
+  name: "bench",
+  summary: "measures what Isthmus costs",
+  commands: [preview, policy, bootstrap],
+};

@@ -9,7 +9,7 @@ import { deployment, release, site, spoiled, stackWith } from "../fixtures/resou
 import { etcdOnDistinctHosts } from "../rules/placement/etcd-on-distinct-hosts.ts";
 import { storedDataBackedUp } from "../rules/safety/stored-data-backed-up.ts";
 import { imageHasVersion } from "../rules/security/image-has-version.ts";
-import { policyConfigurationRule } from "../rule.ts";
+import { policyConfigurationRule, urlOf } from "../rule.ts";
 import { folded } from "./folded.ts";
 import { toGithub } from "./github.ts";
 import type { Locate } from "./judged.ts";
@@ -135,6 +135,8 @@ describe("reports", () => {
   const rules = [etcdOnDistinctHosts, imageHasVersion, storedDataBackedUp];
   const evaluation = evaluate(stackWith(latest), { rules });
   const judged = [{ stack: "site-a", evaluation }];
+  const [failure] = evaluation.failures;
+  assert.ok(failure !== undefined);
   const message =
     'Deployment web/web: image nginx has neither a tag nor a digest, which means "latest": a restart may bring another version, on each node another one';
   const fix = "Write the whole version, or the digest, at `spec.template.spec.containers[0].image`.";
@@ -203,8 +205,6 @@ describe("reports", () => {
       toGithub(judged, locate),
       `::error file=Pulumi.site-a.yaml,line=42,title=image-has-version::${message}%0A${fix}`,
     );
-    const [failure] = evaluation.failures;
-    assert.ok(failure !== undefined);
     const odd = { ...evaluation, failures: [{ ...failure, message: "100 %\n::error::forged" }] };
     assert.equal(
       toGithub([{ stack: "x", evaluation: odd }], () => ({ file: "a:b,c.yaml", line: 1 })),
@@ -213,8 +213,6 @@ describe("reports", () => {
   });
 
   it("of advice name the first violation of each rule, and how many others there are", () => {
-    const [failure] = evaluation.failures;
-    assert.ok(failure !== undefined);
     const other = { ...failure, rule: policyConfigurationRule.id };
     assert.deepEqual(folded([failure, other, { ...failure, message: "x" }, failure]), [
       { ...failure, message: `${message} (and 2 more: npx isthmus policy)` },
@@ -226,12 +224,94 @@ describe("reports", () => {
     const [verdict, listed] = toMarkdown(judged, locate).split("\n\n");
     assert.equal(verdict, "**site-a**: 1 violation that stops its deployment");
     assert.equal(listed, `- Pulumi.site-a.yaml:42: services.shop: error: ${message} [image-has-version]<br>${fix}`);
-    const [failure] = evaluation.failures;
-    assert.ok(failure !== undefined);
     const odd = { ...failure, message: "<img src=x> @everybody `<a>`" };
     const many = { ...evaluation, failures: Array.from({ length: 60 }, () => odd) };
     const text = toMarkdown([{ stack: "x", evaluation: many }], locate);
     assert.match(text, /error: &lt;img src=x> &#64;everybody `<a>` /);
     assert.match(text, /^- and 10 more$/m);
+  });
+
+  const levels = { "etcd-on-distinct-hosts": "disabled", "image-has-version": "advisory" };
+  const twice = [
+    { ...latest, parent: undefined },
+    { ...latest, urn: "other", parent: undefined },
+  ];
+  /** Advice twice, a rule that is off, and one with nothing to check. */
+  const advised = [{ stack: "x", evaluation: evaluate(twice, { rules, config: levels }) }];
+
+  it("as SARIF describe the tool and each rule, with what GitHub sorts by", () => {
+    const [run] = toSarif(advised, locate).runs;
+    assert.deepEqual([run?.tool.driver.name, run?.automationDetails], ["isthmus-policy", { id: "isthmus-policy/x/" }]);
+    const described = run?.tool.driver.rules ?? [];
+    assert.deepEqual(
+      described.map(({ defaultConfiguration: level, helpUri }) => [level?.enabled, level?.level, helpUri]),
+      [
+        [false, "warning", etcdOnDistinctHosts.docs],
+        [true, "warning", imageHasVersion.docs],
+        [true, "error", urlOf(storedDataBackedUp).url],
+      ],
+    );
+    const bySeverity = (["low", "medium", "high", "critical"] as const).map((severity) => {
+      const one = evaluate([], { rules: [{ ...imageHasVersion, severity, docs: "policy/README.md" }] });
+      const [rule] = toSarif([{ stack: "x", evaluation: one }], locate).runs[0]?.tool.driver.rules ?? [];
+      assert.ok(rule !== undefined && !("helpUri" in rule));
+      return rule.properties?.["security-severity"];
+    });
+    assert.deepEqual(bySeverity, ["2.0", "5.0", "8.0", "9.5"]);
+    const prints = run?.results?.map(({ partialFingerprints }) => partialFingerprints?.["isthmus/v1"] ?? "") ?? [];
+    assert.match(prints.join(), /^([0-9a-f]{64}),(?!\1)[0-9a-f]{64}$/);
+  });
+
+  it("as JUnit skip what is off or has nothing to check, and give each rule its own violations", () => {
+    const told = `warning: ${message.replaceAll('"', "&quot;")} [image-has-version]\n    ${fix}`;
+    const testcase = (name: string, inner: string) =>
+      `    <testcase classname="isthmus-policy.x" name="${name}">\n      ${inner}\n    </testcase>`;
+    assert.deepEqual(
+      toJunit(advised, locate),
+      [
+        '<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>',
+        '  <testsuite name="x" tests="3" failures="1" skipped="2">',
+        testcase("etcd-on-distinct-hosts", "<skipped>disabled</skipped>"),
+        testcase("image-has-version", `<failure type="advisory">${latest.urn}: ${told}\nother: ${told}</failure>`),
+        testcase("stored-data-backed-up", "<skipped>nothing to check</skipped>"),
+        "  </testsuite>\n</testsuites>\n",
+      ].join("\n"),
+    );
+  });
+
+  it("for GitHub name the resource or the key where there is no line", () => {
+    const rest = `${message}%0A${fix}`;
+    assert.deepEqual(toGithub(advised, locate).split("\n"), [
+      `::warning title=image-has-version::${latest.urn}: ${rest}`,
+      `::warning title=image-has-version::other: ${rest}`,
+    ]);
+    const returning = { ...evaluation, failures: [{ ...failure, message: "a\rb" }] };
+    assert.equal(
+      toGithub([{ stack: "x", evaluation: returning }], () => undefined),
+      `::error title=image-has-version::Pulumi.site-a.yaml#/services/shop: a%0Db%0A${fix}`,
+    );
+  });
+
+  it("as Markdown list what stops a deployment before advice, and end with every rule", () => {
+    const advice = { ...failure, enforcement: "advisory", message: "a & b |\nc", fix: "d" } as const;
+    const mixed = { ...evaluation, failures: [advice, failure, failure] };
+    const clean = evaluate([], { rules: rules.slice(0, 2) });
+    const stacks = [
+      { stack: "a", evaluation: mixed },
+      { stack: "b", evaluation: clean },
+    ];
+    const parts = toMarkdown(stacks, locate).split("\n\n");
+    const place = "- Pulumi.site-a.yaml:42: services.shop";
+    const error = `${place}: error: ${message} [image-has-version]<br>${fix}`;
+    assert.deepEqual(parts.slice(0, 2), [
+      "**a**: 2 violations that stop its deployment",
+      [error, error, `${place}: warning: a &amp; b &#124; c [image-has-version]<br>d`].join("\n"),
+    ]);
+    assert.deepEqual(parts.slice(5), [
+      "**b**: no policy stops its deployment",
+      "<details><summary>All policies</summary>",
+      "| policy | answers |\n| --- | --- |\n| etcd-on-distinct-hosts | nothing to check |\n| image-has-version | nothing to check |",
+      "</details>",
+    ]);
   });
 });

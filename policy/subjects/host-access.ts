@@ -4,7 +4,7 @@ import { recordAt, recordsAt, textAt, type Props } from "../resource.ts";
 
 /** What a pod has of its host, each once. https://kubernetes.io/docs/concepts/security/pod-security-standards/ (v1.34) */
 export function hostAccessOf(spec: Props): readonly HostAccess[] {
-  const containers = [...recordsAt(spec, "initContainers"), ...recordsAt(spec, "containers")];
+  const containers = ["initContainers", "containers", "ephemeralContainers"].flatMap((key) => recordsAt(spec, key));
   const found: readonly HostAccess[] = [
     ...(["hostNetwork", "hostPID", "hostIPC"] as const).filter((key) => spec[key] === true),
     ...containers.flatMap((container) => ofContainer(container, spec["hostNetwork"] === true)),
@@ -36,4 +36,10 @@ function ofVolume(volume: Props, containers: readonly Props[]): HostAccess[] {
   const written = mounts.some(({ readOnly }) => readOnly !== true);
   const folder = posix.normalize(path).replace(/(?<=.)\/$/, "");
   return [`hostPath ${folder}${written ? "" : " read-only"}`];
+}
+
+/** The folder that an access is to, if it is to one. Its name may have blanks. */
+export function hostPathIn(access: string): { readonly folder: string; readonly isReadOnly: boolean } | undefined {
+  const [, folder, readOnly] = /^hostPath (.+?)( read-only)?$/.exec(access) ?? [];
+  return folder === undefined ? undefined : { folder, isReadOnly: readOnly !== undefined };
 }

@@ -27,6 +27,38 @@ describe("images", () => {
     ["in a command line", { command: "start --pull quay.io/a/b:edge" }, ["quay.io/a/b:edge"]],
     ["in YAML that is a text", { extra: "- name: dump\n  image: example/dump:latest\n" }, ["example/dump:latest"]],
     ["with what the chart fills in", { image: "proxy:{{ .Chart.AppVersion }}" }, ["?"]],
+    ["by other keys of their parts", { image: { reference: "a", imageTag: "1", imageDigest: "d" } }, ["a:1@d"]],
+    ["by name and version", { image: { registry: "r.io", name: "a", version: "1", sha256: "d" } }, ["r.io/a:1@d"]],
+    ["by an image in their parts", { images: { web: { image: "a", tag: "1" } } }, ["a:1"]],
+    ["by a digest alone", { image: { digest: "d" }, webImages: { sha: "e" } }, ["?@d", "?@e"]],
+    [
+      "by a registry and a tag",
+      { image: { registry: "r.io", tag: "1" }, other: { image: { registry: "r.io" } } },
+      ["?:1"],
+    ],
+    [
+      "by a tag that the chart fills in",
+      { image: { repository: "a", tag: "${TAG}" }, b: { tag: "$(TAG)" } },
+      ["a", "?"],
+    ],
+    [
+      "by a repository with what only images have",
+      ["tag", "digest", "sha", "pullPolicy", "imagePullPolicy", "branch"].map((key) => ({
+        repository: "a",
+        [key]: "",
+      })),
+      ["a", "a", "a", "a", "a"],
+    ],
+    ["under keys of operators", { imageName: "a", containerImage: "b", image: "" }, ["a", "b"]],
+    ["under other keys where they look like one", { baseImage: "debian", helperImage: "a:1", imageOf: "b:1" }, ["a:1"]],
+    ["with tag and digest beside it", { image: "a", tag: "1", digest: "d" }, ["a:1@d"]],
+    ["with a digest beside it", { image: "a", imageDigest: "d" }, ["a@d"]],
+    ["with parts of their own name", { webImage: "a/b", webImageTag: "1", webImageDigest: "d" }, ["a/b:1@d"]],
+    ["with a version of their own name", { webImage: "a/b", webImageVersion: "1" }, ["a/b:1"]],
+    ["by tags of other names", { a: { imageTag: 1 }, webImageTag: "2", tags: "3", etag: "4" }, ["?:1", "?:2"]],
+    ["once, where they are named and told", { image: "quay.io/a/b:1", args: ["--x=quay.io/a/b:1"] }, ["quay.io/a/b:1"]],
+    ["by a flag in a script", { run: "start --image nginx" }, ["nginx"]],
+    ["not in labels", { nodeSelector: "a.io/os:linux", labels: ["a.io/b:c"], labelled: "a.io/b:1" }, ["a.io/b:1"]],
     ["as a secret", { image: markSecret("nginx:1") }, ["nginx:1"]],
   ];
   for (const [how, root, images] of cases) {

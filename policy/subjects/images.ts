@@ -50,7 +50,8 @@ function searched(root: unknown): readonly ImageUse[] {
 }
 
 /** Most texts are single words, and an image in a text has a tag or a flag. */
-const mayTell = ({ value }: Node): boolean => (typeof value === "string" ? /:|image/.test(value) : Array.isArray(value));
+const mayTell = ({ value }: Node): boolean =>
+  typeof value === "string" ? /:|image/.test(value) : Array.isArray(value);
 
 /** Arguments are read together: one may say what the next one is. */
 function textsOf({ keys, value }: Node): readonly string[] {

@@ -1,6 +1,6 @@
 import { isUnknown, onceEach, revealed } from "@isthmus/core";
 import { kubernetesKind, recordAt, recordsAt, textAt, type PolicyResource } from "../resource.ts";
-import { nodesOf } from "../walk.ts";
+import { firstUnknown, nodesOf } from "../walk.ts";
 
 /** The version of k3s that a resource brings to nodes. */
 export interface BroughtVersion {
@@ -15,10 +15,8 @@ export interface BroughtVersion {
 /** Of a cluster of Isthmus, a plan of k3s' upgrade controller, or a command that runs k3s' installer. */
 export const versionBrought = onceEach((resource: PolicyResource): BroughtVersion | undefined => {
   const { type, props } = resource;
-  if (type === "isthmus:k3s:Cluster")
-    return brought(recordAt(props, "settings")["version"], "server", "kubernetes.version");
-  if (type.startsWith("kubernetes:upgrade.cattle.io/") && kubernetesKind(resource) === "Plan")
-    return brought(recordAt(props, "spec")["version"], isForServers(resource) ? "server" : "agent", "spec.version");
+  if (type === "isthmus:k3s:Cluster") return brought(versionIn(props["settings"]), "server", "kubernetes.version");
+  if (type.startsWith("kubernetes:upgrade.cattle.io/") && kubernetesKind(resource) === "Plan") return planned(resource);
   return type.startsWith("command:") ? installed(resource) : undefined;
 });
 
@@ -28,6 +26,17 @@ const brought = (version: unknown, of: BroughtVersion["of"], key: string): Broug
   of,
   key,
 });
+
+const versionIn = (holder: unknown): unknown => (isUnknown(holder) ? holder : recordAt(holder)["version"]);
+
+function planned(plan: PolicyResource): BroughtVersion {
+  const { spec } = plan.props;
+  const open = firstUnknown("spec.nodeSelector", recordAt(spec)["nodeSelector"]);
+  if (open !== undefined) return notKnown(open);
+  return brought(versionIn(spec), isForServers(plan) ? "server" : "agent", "spec.version");
+}
+
+const notKnown = (key: string): BroughtVersion => ({ version: undefined, isUnknown: true, of: "server", key });
 
 /** https://docs.k3s.io/upgrades/automated: one plan for servers, one for agents, told apart by the label of the control plane. */
 const isForServers = ({ props }: PolicyResource): boolean =>
@@ -40,7 +49,7 @@ const isForServers = ({ props }: PolicyResource): boolean =>
 /** https://docs.k3s.io/reference/env-variables */
 function installed({ props }: PolicyResource): BroughtVersion | undefined {
   const open = ["create", "update"].find((key) => isUnknown(revealed(props[key])));
-  if (open !== undefined) return { version: undefined, isUnknown: true, of: "server", key: open };
+  if (open !== undefined) return notKnown(open);
   const texts = nodesOf(props)
     .map(({ value }) => value)
     .filter((value) => typeof value === "string");

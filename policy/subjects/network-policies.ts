@@ -25,14 +25,14 @@ export function callersOf(namespace: string, stack: StackView): Callers {
     .filter((policy) => namespaceOf(policy) === namespace)
     .map(({ props }) => props["spec"]);
   if (ofAllPods.some((spec) => isUnknown(spec) || isUnknown(recordAt(spec)["podSelector"]))) return "unknown";
-  const general = ofAllPods.filter((spec) => isForAll(spec) && isAboutIngress(spec));
+  const general = ofAllPods.filter((spec) => selectsAll(recordAt(spec, "podSelector")) && isAboutIngress(spec));
   if (general.some((spec) => firstUnknown("ingress", recordAt(spec)["ingress"]) !== undefined)) return "unknown";
   const letIn = general.flatMap((spec) => recordsAt(spec, "ingress"));
   return general.length === 0 || letIn.some(isForAnybody) ? "anybody" : "those who are named";
 }
 
-const isForAll = (spec: unknown): boolean => {
-  const { matchLabels, matchExpressions } = recordAt(spec, "podSelector");
+const selectsAll = (selector: unknown): boolean => {
+  const { matchLabels, matchExpressions } = recordAt(selector);
   return Object.keys(recordAt(matchLabels)).length + listAt(matchExpressions).length === 0;
 };
 
@@ -46,7 +46,7 @@ function isForAnybody(rule: Props): boolean {
   return (
     from.length === 0 ||
     from.some(({ namespaceSelector, ipBlock }) => {
-      const everywhere = namespaceSelector !== undefined && Object.keys(recordAt(namespaceSelector)).length === 0;
+      const everywhere = namespaceSelector !== undefined && selectsAll(namespaceSelector);
       return everywhere || (textAt(ipBlock, "cidr")?.endsWith("/0") ?? false);
     })
   );

@@ -2,6 +2,7 @@ import { mayRunOn, topologyKey } from "@isthmus/core";
 import { kubernetesKind, recordAt, recordsAt, siteType, textAt, type PolicyResource } from "../resource.ts";
 import type { StackView } from "../stack-view.ts";
 import { fleetOf, isOutcome, writtenIn } from "./fleet.ts";
+import { hostPathIn } from "./host-access.ts";
 import type { Pod } from "./pods.ts";
 import { unstatedAccess } from "./stated-access.ts";
 
@@ -17,8 +18,8 @@ export function foldersOfNode(pod: Pod, stack: StackView): readonly string[] {
     .filter((volume) => files.has(textAt(volume, "hostPath", "type") ?? ""))
     .map((volume) => textAt(volume, "hostPath", "path"));
   const own = unstatedAccess(pod, stack).flatMap((access) => {
-    const [, folder] = /^hostPath (\S+)$/.exec(access) ?? [];
-    return folder === undefined || single.includes(folder) ? [] : [folder];
+    const mount = hostPathIn(access);
+    return mount === undefined || mount.isReadOnly || single.includes(mount.folder) ? [] : [mount.folder];
   });
   return [...own, ...claimed(pod, stack)].filter((folder) => !ofTheSystem.test(folder));
 }

@@ -30,7 +30,7 @@ const offeredMiddlewares = ({ className, isBare }: Route, stack: StackView): rea
 function byAnnotations({ props }: PolicyResource): Protection {
   const annotations = recordAt(props, "metadata", "annotations");
   const says = (...names: readonly string[]): boolean =>
-    names.some((name) => (textAt(annotations, `nginx.ingress.kubernetes.io/${name}`) ?? "") !== "");
+    names.some((name) => !["", "0"].includes(textAt(annotations, `nginx.ingress.kubernetes.io/${name}`) ?? ""));
   return {
     ...nothing,
     authentication: says("auth-url", "auth-secret", "auth-tls-secret"),

@@ -10,6 +10,7 @@ import {
   type PolicyResource,
 } from "../resource.ts";
 import type { StackView } from "../stack-view.ts";
+import { firstUnknown } from "../walk.ts";
 import type { Way } from "./exposure.ts";
 import { hostsOfRule, parseTraefikRule, type Hosts } from "./traefik-rule.ts";
 
@@ -30,6 +31,8 @@ export interface Route extends Way {
   readonly isBare: boolean;
   /** All listeners of its only Gateway speak TLS. */
   readonly listensOverTls?: boolean;
+  /** What of its Gateway only the deployment will know. */
+  readonly open?: string | undefined;
   readonly object: PolicyResource;
 }
 
@@ -59,7 +62,7 @@ export const routesOf: Reader = (object, stack) => readerOf(object)?.(object, st
 
 type Parts = Pick<
   Route,
-  "at" | "spec" | "hosts" | "className" | "backends" | "middlewares" | "certificates" | "listensOverTls"
+  "at" | "spec" | "hosts" | "className" | "backends" | "middlewares" | "certificates" | "listensOverTls" | "open"
 > & {
   readonly isBare?: boolean;
 };
@@ -161,6 +164,7 @@ function gatewayRoutes(object: PolicyResource, stack: StackView): readonly Route
         .filter((filter) => textAt(filter, "extensionRef", "kind") === "Middleware")
         .map((filter) => `${namespace}/${textAt(filter, "extensionRef", "name") ?? ""}`),
       certificates,
+      open: gateway && firstUnknown(`${subject(gateway)}: spec`, gateway.props["spec"]),
       listensOverTls:
         others.length === 0 && listeners.length > 0 && listeners.every(({ protocol }) => protocol === "HTTPS"),
       isBare: !["HTTPRoute", "GRPCRoute"].includes(kubernetesKind(object) ?? ""),

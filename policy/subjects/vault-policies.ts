@@ -21,7 +21,8 @@ export function grantsOf(resource: PolicyResource): readonly Grant[] {
     const { keys, value } = node;
     const at = placeOf(node);
     const key = keys.findLast((one) => !one.startsWith("[")) ?? "";
-    if (isUnknown(value)) return /^(policy|policies|tokenPolicies)$/.test(key) ? [{ at, path: undefined, capabilities: [] }] : [];
+    if (isUnknown(value))
+      return /^(policy|policies|tokenPolicies)$/.test(key) ? [{ at, path: undefined, capabilities: [] }] : [];
     if (isRecord(value) && "capabilities" in value && keys.includes("path"))
       return [{ at, path: key, capabilities: textsAt(value, "capabilities") }];
     // The policy `root` stands in no text: it may do everything.

@@ -33,7 +33,6 @@ export function verificationsOf(resource: PolicyResource, stack: StackView): rea
   });
 }
 
-
 /** An argument or a variable that may be such a switch. */
 const inList = /(args|command|env)\[\d+\]$/i;
 

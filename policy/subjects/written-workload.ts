@@ -99,6 +99,7 @@ const deciding = [
   ["selector"],
   ["strategy"],
   ["volumeClaimTemplates"],
+  ["template", "metadata", "labels"],
   ...["nodeSelector", "affinity", "tolerations", "topologySpreadConstraints", "volumes"].map((key) => [
     "template",
     "spec",

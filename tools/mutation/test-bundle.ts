@@ -61,8 +61,7 @@ function inPlace(sandbox: string, found: { outside: Set<string>; fileOfMutant: M
       bundler.onLoad({ filter: /\.ts$/ }, ({ path }) => {
         const [file, text] = [relative(sandbox, path), readFileSync(path, "utf8")];
         for (const [, id = ""] of text.matchAll(/stryMutAct_\w+\("(\d+)"\)/g)) found.fileOfMutant.set(id, file);
-        const contents = text
-          .replaceAll("import.meta.dirname", JSON.stringify(dirname(join(project, file))));
+        const contents = text.replaceAll("import.meta.dirname", JSON.stringify(dirname(join(project, file))));
         return { contents, loader: "ts" };
       });
     },

@@ -5,3 +5,12 @@ bad:
 fine:
   - set: { /0/topology/nodes/3/taints: [{ key: app-type, value: db, effect: NoSchedule }] }
     because: agents are for pods, whichever these are
+edges:
+  not-applicable:
+    servers only:
+      {
+        /0/topology/nodes/3/role: server,
+        /0/topology/nodes/4/role: server,
+        /0/topology/nodes/5/role: server,
+        /0/topology/nodes/6/role: server,
+      }

@@ -15,3 +15,6 @@ bad:
 fine:
   - set: { /0/spec/minAvailable: 100% }
     because: that is all there are; nodes cannot be drained then, which is another matter
+edges:
+  pass:
+    as many as there are: { /0/spec/minAvailable: 2 }

@@ -9,3 +9,24 @@ bad:
 fine:
   - set: { /0/topology/nodes/6/taints: [], /1/footprint/workloads/1/runsOn/required: [] }
     because: nothing is reserved then
+edges:
+  not-applicable:
+    a taint that is only a preference: { /0/topology/nodes/6/taints/0/effect: PreferNoSchedule }
+  fail:
+    idle nodes whose taint has no value:
+      {
+        /0/topology/nodes/4/taints: [{ key: gpu, effect: NoExecute }],
+        /0/topology/nodes/5/taints: [{ key: gpu, effect: NoExecute }],
+      }
+  pass:
+    what stores nothing has the node to itself: { /1/footprint/workloads/1/stores: null }
+    what runs on every node:
+      {
+        /1/footprint/workloads/0/members: { perNode: true },
+        /1/footprint/workloads/0/runsOn/tolerations: [{ key: app-type, value: db, effect: NoSchedule }],
+      }
+    what runs on the host itself:
+      {
+        /1/footprint/workloads/0/controller: host,
+        /1/footprint/workloads/0/runsOn/tolerations: [{ key: app-type, value: db, effect: NoSchedule }],
+      }

@@ -21,3 +21,30 @@ bad:
 fine:
   - set: { /1/spec/strategy: null, /1/spec/replicas: 2 }
     because: there is a node for the new pod beside those of the old ones
+edges:
+  not-applicable:
+    no nodes: { /0: null }
+  not-seen:
+    a claim, and a new pod before the old one goes:
+      {
+        /1/spec/strategy: null,
+        /1/spec/replicas: 1,
+        /1/spec/template/spec/volumes:
+          [{ name: tmp, emptyDir: {} }, { name: data, persistentVolumeClaim: { claimName: data } }],
+      }
+    facts of the site that cannot be read: { /0/topology/hosts: 3 }
+  pass:
+    a claim, and the old pod goes first:
+      {
+        /1/spec/strategy: { type: Recreate },
+        /1/spec/template/spec/volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }],
+      }
+    a claim, and enough replicas for one to go first:
+      {
+        /1/spec/strategy: null,
+        /1/spec/replicas: 4,
+        /1/spec/template/spec/affinity: null,
+        /1/spec/template/spec/volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }],
+      }
+  unknown:
+    nodes that are not known: { /0/topology: (unknown) }

@@ -16,11 +16,13 @@ export const backupElsewhere = storeRule({
     if ("none" in backup || !("to" in backup)) return [notApplicable(`${name} has no backup`)];
     const place = textAt(backup, "at") ?? textAt(backup, "to") ?? "";
     const it = `${name}: the backup of ${what}`;
-    if (place === textAt(resource.props, "site")) {
-      const problem = `${it} stands at ${place}, where the data are: what takes the site takes both`;
+    const site = textAt(resource.props, "site") ?? "";
+    const others = sitesOf(stack).filter(({ name: other }) => other !== site);
+    if (isAddress.test(place) || isNamed(place, others)) return [];
+    if (isNamed(place, [{ name: site }])) {
+      const problem = `${it} stands at ${site}, where the data are: what takes the site takes both`;
       return [fail(problem, "Send it to another site with `services.offsite.peer`, or out of the house.")];
     }
-    if (isAddress.test(place) || isNamed(place, sitesOf(stack))) return [];
     if (isNamed(place, stack.ofType(serviceType))) return [notSeen(`where ${place} stands`)];
     const problem = `${it} goes to ${quote(place)}, and that is no site, service or address that is known here`;
     const where = "`backup.to`, or in `backedUpBy` of volumes that others provide";

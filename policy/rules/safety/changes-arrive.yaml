@@ -33,3 +33,51 @@ bad:
 fine:
   - set: { /0/$options/ignoreChanges: ['metadata.annotations["example.org/restarted"]'] }
     because: others write annotations, too
+edges:
+  not-seen:
+    options that nobody knows: { /0/$options: null }
+  unknown:
+    paths that are not known: { /0/$options/ignoreChanges: (unknown) }
+  pass:
+    what a chart makes: { /0/$options/ignoreChanges: [spec], /0/$madeBy: 1 }
+    what is no object, release or machine:
+      {
+        /+:
+          {
+            type: "random:index/randomId:RandomId",
+            name: id,
+            props: { memory: 1 },
+            $options: { ignoreChanges: [keepers] },
+          },
+      }
+    what others set:
+      {
+        /0/$options/ignoreChanges: [status, spec.template.metadata.annotations, "webhooks[0].clientConfig.caBundle"],
+        /1/$options/ignoreChanges: [checksum, resourceNames, status],
+        /2/$options/ignoreChanges: ["disks[10].fileId", nodeName, started],
+        /3/$options/ignoreChanges: ["spec.plugins[10].parameters.serverName", metadata],
+      }
+  fail:
+    paths of an object that only look like those:
+      {
+        /0/$options/ignoreChanges:
+          [
+            spec.metadata,
+            spec.replicasPerZone,
+            spec.job.spec.replicas,
+            spec.job.spec.template.metadata,
+            caBundle.name,
+            "spec.plugins[0].parameters.serverName",
+          ],
+      }
+    paths of a release that only look like those: { /1/$options/ignoreChanges: [values.status] }
+    paths of a machine that only look like those:
+      {
+        /2/$options/ignoreChanges:
+          [cpu.initialization, "old.disks[0].fileId", "disks[0].fileIds", cpu.started, startedAt],
+      }
+    paths of a database that only look like those:
+      {
+        /3/$options/ignoreChanges:
+          ["old.spec.plugins[0].parameters.serverName", "spec.plugins[0].parameters.serverNames"],
+      }

@@ -1,6 +1,7 @@
 import type { Rule } from "../../rule.ts";
 import { backupElsewhere } from "./backup-elsewhere.ts";
 import { changesArrive } from "./changes-arrive.ts";
+import { claimsStated } from "./claims-stated.ts";
 import { containersProbed } from "./containers-probed.ts";
 import { dataProtected } from "./data-protected.ts";
 import { exceptionsInOrder } from "./exceptions-in-order.ts";
@@ -19,6 +20,7 @@ import { versionsSupported } from "./versions-supported.ts";
 export const safety: readonly Rule[] = [
   backupElsewhere,
   changesArrive,
+  claimsStated,
   containersProbed,
   dataProtected,
   exceptionsInOrder,

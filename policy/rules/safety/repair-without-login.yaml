@@ -34,3 +34,39 @@ fine:
       /1/values/configs/cm/admin.enabled: "false"
       /1/values/configs/cm/oidc.config: "name: Others\nissuer: https://accounts.example.com\n"
     because: that login provider runs elsewhere
+edges:
+  fail:
+    a provider by its host name:
+      { /0/claims/0/ask: { hostName: shop.example.org }, /1/values/configs/cm/admin.enabled: false }
+    a provider by an alias, and by its instance:
+      {
+        /0/claims/0/ask: { aliases: [shop.example.org] },
+        /0/instance: logins,
+        /1/values/configs/cm/admin.enabled: false,
+      }
+    a provider that another object of the service names:
+      {
+        /+:
+          [
+            { type: "isthmus:core:Service", name: argo, props: {} },
+            { apiVersion: v1, kind: Secret, stringData: { uri: "https://shop.example.org" } },
+          ],
+        /1/$parent: 3,
+        /4/$parent: 3,
+        /1/values/configs/cm: { admin.enabled: false },
+      }
+  pass:
+    the service's own name: { /1/$parent: 0, /1/values/configs/cm/admin.enabled: false }
+    keys and values that are no issuer:
+      {
+        /1/values/configs/cm:
+          {
+            admin.enabled: false,
+            issuer: shop.example.org,
+            redirect_uri: "https://shop.example.org",
+            issuers: "https://shop.example.org",
+          },
+      }
+  not-applicable:
+    what is not in a cluster:
+      { /+: { type: "command:local:Command", name: it, props: { admin.enabled: false } }, /2: null, /1: null }

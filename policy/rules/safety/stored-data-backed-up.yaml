@@ -23,3 +23,13 @@ fine:
     because: it says what is not lost
   - set: { /1/footprint/workloads/2/stores: null }
     because: nothing is stored then
+edges:
+  pass:
+    every 31 days: { /1/footprint/workloads/1/stores/backup/every: 31d }
+    a reason of three words: { /1/footprint/workloads/2/stores/backup/none: made again daily }
+  fail:
+    without a word of who and when: { /1/footprint/workloads/1/stores/backup: { to: site-b } }
+    a reason that is a number: { /1/footprint/workloads/2/stores/backup/none: 7 }
+    a reason of blanks: { /1/footprint/workloads/2/stores/backup/none: "  " }
+    a reason of letters and numbers: { /1/footprint/workloads/2/stores/backup/none: a b c 12 34 56 }
+    the same word three times: { /1/footprint/workloads/2/stores/backup/none: "Cache, cache, CACHE" }

@@ -21,3 +21,16 @@ bad:
 fine:
   - set: { /0/chart: ./charts/shop, /0/version: null }
     because: it is a file of the program itself
+edges:
+  pass:
+    a version with long numbers and a suffix: { /0/version: v10.20.30-rc.1+build }
+    a chart by an absolute path: { /0/chart: /charts/shop, /0/version: null }
+    an archive: { /0/chart: shop-1.4.0.tgz, /0/version: null }
+  fail:
+    a range after a version: { /0/version: 1.4.0 - 1.5.0 }
+    an empty version: { /2/spec/version: "" }
+    an archive at a URL: { /0/chart: "https://example.org/shop.tgz", /0/version: null }
+    an archive over plain HTTP: { /0/chart: "http://example.org/shop.tgz", /0/version: null }
+    a chart of a repository: { /0/chart: example/shop.tgz-tools, /0/version: null }
+  unknown:
+    a chart's version that is not known: { /0/version: (unknown) }

@@ -17,3 +17,15 @@ bad:
 fine:
   - set: { /1/spec/template/spec/containers/0/image: "ghcr.io/example/traefik:v1.0.0" }
     because: that is another program
+edges:
+  fail:
+    two containers with one old image, and one with another:
+      {
+        /1/spec/template/spec/containers:
+          [{ image: "redis:7.0.1" }, { image: "redis:7.0.1" }, { image: "redis:7.2.1" }, { image: "mysql:7.0.1" }],
+      }
+    two programs of the same version:
+      { /1/spec/template/spec/containers: [{ image: "traefik:7.0.1" }, { image: "redis:7.0.1" }] }
+  pass:
+    an old image in an annotation: { /1/metadata/annotations: { image: "redis:7.0.1" } }
+    a cluster without a version: { /0/settings: {} }

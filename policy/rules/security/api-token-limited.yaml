@@ -17,3 +17,25 @@ bad:
           { email: a@example.org, apiKeySecretRef: { name: cloudflare, key: key } },
       }
     says: "ClusterIssuer public: spec.acme.solvers[0].dns01.cloudflare.apiKeySecretRef is the global API key of Cloudflare, which may do everything with every zone and the account"
+edges:
+  fail:
+    a token that is made for root:
+      { /+: { type: "proxmoxve:user/token:Token", name: token, props: { userId: root@pam } } }
+    Administrator of everything:
+      { /+: { type: "proxmoxve:index/acl:Acl", name: acl, props: { path: /, roleId: Administrator } } }
+    the global key at Cloudflare's provider:
+      { /+: { type: "pulumi:providers:cloudflare", name: dns, props: { apiKey: key } } }
+  pass:
+    Administrator of one pool:
+      { /+: { type: "proxmoxve:index/acl:Acl", name: acl, props: { path: /pool/k3s, roleId: Administrator } } }
+    an auditor of everything:
+      { /+: { type: "proxmoxve:index/acl:Acl", name: acl, props: { path: /, roleId: PVEAuditor } } }
+    a token at Cloudflare's provider:
+      { /+: { type: "pulumi:providers:cloudflare", name: dns, props: { apiToken: token } } }
+  not-applicable:
+    no token:
+      {
+        /0/apiToken: null,
+        /1/spec: {},
+        /+: { type: "pulumi:providers:random", name: other, props: { apiToken: root@pam } },
+      }

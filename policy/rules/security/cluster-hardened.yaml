@@ -10,3 +10,6 @@ bad:
     says: "site-a-k3s admits any pod in a namespace that says nothing: whoever may create one has a node"
   - set: { /1/settings/hardening/privilegedNamespaces: [photos] }
     says: site-a-k3s admits any pod in the namespace photos, whatever its label says
+edges:
+  fail:
+    a cluster of a site: { /1/$parent: 0, /1/settings/hardening/cis: false }

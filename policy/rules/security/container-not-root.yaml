@@ -23,3 +23,55 @@ fine:
       /0/spec/template/spec/hostUsers: false
       /0/spec/template/spec/securityContext: null
     because: its root is nobody on the node
+edges:
+  pass:
+    its service states that it is privileged:
+      {
+        /+:
+          {
+            type: "isthmus:core:Service",
+            name: shop,
+            props:
+              { privileges: { hostAccess: [{ pods: web, has: [privileged], why: it mounts volumes for others }] } },
+          },
+        /0/$parent: 1,
+        /0/spec/template/spec/containers/0/securityContext: { runAsUser: 0, privileged: true },
+      }
+    its service states what it adds:
+      {
+        /+:
+          {
+            type: "isthmus:core:Service",
+            name: shop,
+            props:
+              { privileges: { hostAccess: [{ pods: web, has: [capability NET_RAW], why: it answers for addresses }] } },
+          },
+        /0/$parent: 1,
+        /0/spec/template/spec/containers/0/securityContext: { runAsUser: 0, capabilities: { add: [NET_RAW] } },
+      }
+  fail:
+    its service states only a part of what it adds:
+      {
+        /+:
+          {
+            type: "isthmus:core:Service",
+            name: shop,
+            props:
+              { privileges: { hostAccess: [{ pods: web, has: [capability NET_RAW], why: it answers for addresses }] } },
+          },
+        /0/$parent: 1,
+        /0/spec/template/spec/containers/0/securityContext:
+          { runAsUser: 0, capabilities: { add: [NET_RAW, SYS_ADMIN] } },
+      }
+    its service states a port, which needs no root:
+      {
+        /+:
+          {
+            type: "isthmus:core:Service",
+            name: shop,
+            props: { privileges: { hostAccess: [{ pods: web, has: [hostPort 80], why: it answers for addresses }] } },
+          },
+        /0/$parent: 1,
+        /0/spec/template/spec/containers/0/securityContext: { runAsUser: 0 },
+        /0/spec/template/spec/containers/0/ports: [{ hostPort: 80 }],
+      }

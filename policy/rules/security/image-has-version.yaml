@@ -18,3 +18,26 @@ fine:
     because: a digest is one image
   - set: { /0/values/image/tag: null }
     because: the chart has one, and that is not seen
+edges:
+  not-seen:
+    PostgreSQL, whose whole version has two numbers:
+      {
+        /1/spec/template/spec/containers:
+          [{ image: "postgres:18.4" }, { image: "ghcr.io/cloudnative-pg/postgresql:18.10-standard" }],
+      }
+  fail:
+    what only looks like that:
+      {
+        /1/spec/template/spec/containers:
+          [
+            { image: "postgres:9.6" },
+            { image: "postgres:18" },
+            { image: "postgres:v18.4" },
+            { image: "postgres-exporter:18.4" },
+            { image: "notpostgres:18.4" },
+          ],
+      }
+    a moving tag alone: { /0/values/operator: { tag: latest } }
+  unknown:
+    values that are not known: { /0/values: (unknown) }
+    files of values: { /0/valueYamlFiles: [values.yaml], /0/version: null }

@@ -18,3 +18,21 @@ bad:
 fine:
   - set: { /0/create: "install -m 644 motd /etc/motd" }
     because: it installs no k3s
+edges:
+  pass:
+    the defaults, said aloud:
+      {
+        /0/create: "k3s server --kube-apiserver-arg=anonymous-auth=false --kube-apiserver-arg=authorization-mode=Node,RBAC --kube-apiserver-arg=constructor=x",
+      }
+  fail:
+    arguments in the variable of the installer:
+      { /0/create: ./install.sh, /0/environment: { INSTALL_K3S_EXEC: "k3s --kube-apiserver-arg=anonymous-auth=true" } }
+    an update with a mode in quotes: { /0/update: "k3s server --write-kubeconfig-mode='0644'" }
+  unknown:
+    variables that are not known: { /0/environment: (unknown) }
+  not-applicable:
+    what is no command:
+      {
+        /+: { type: "random:index/randomId:RandomId", name: id, props: { create: k3s --write-kubeconfig-mode 644 } },
+        /0: null,
+      }

@@ -20,3 +20,29 @@ fine:
     because: its service states that it needs it
   - set: { /2/metadata/labels: null }
     because: the cluster has a level for those that say nothing
+edges:
+  not-seen:
+    a release whose pods nobody knows:
+      { /+: { type: "kubernetes:helm.sh/v3:Release", name: photos, props: { namespace: photos } } }
+    no pods: { /3/spec: {} }
+  pass:
+    a release of another namespace:
+      { /+: { type: "kubernetes:helm.sh/v3:Release", name: other, props: { namespace: other } } }
+    the widest of two objects:
+      {
+        /2/metadata/labels/pod-security.kubernetes.io~1enforce: privileged,
+        /3/spec/template/spec/hostPID: true,
+        /+: { apiVersion: v1, kind: Pod, metadata: { namespace: photos }, spec: { containers: [{ image: a }] } },
+      }
+  fail:
+    privileged pods in a ConfigMap:
+      {
+        /2/metadata/labels/pod-security.kubernetes.io~1enforce: privileged,
+        /+:
+          {
+            apiVersion: v1,
+            kind: ConfigMap,
+            metadata: { namespace: photos },
+            data: { hostPID: true, containers: [{ image: a }] },
+          },
+      }

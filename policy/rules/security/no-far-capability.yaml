@@ -19,3 +19,16 @@ bad:
 fine:
   - set: { /1/spec/template/spec/containers/0/securityContext/capabilities/add: [CHOWN, SETUID, SETGID] }
     because: every container has these anyway, unless it drops them
+edges:
+  pass:
+    its service says why:
+      {
+        /1/$parent: 0,
+        /1/spec/template/spec/containers/0/securityContext/capabilities/add: [NET_RAW],
+        /0/privileges: { hostAccess: [{ pods: web, has: [capability NET_RAW], why: it answers for addresses }] },
+      }
+    all that the baseline allows:
+      {
+        /1/spec/template/spec/containers/0/securityContext/capabilities/add:
+          [AUDIT_WRITE, DAC_OVERRIDE, FOWNER, FSETID, KILL, MKNOD, SETFCAP, SETPCAP, SYS_CHROOT],
+      }

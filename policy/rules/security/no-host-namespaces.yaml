@@ -19,3 +19,13 @@ bad:
     says: "Deployment web/web shares memory with the processes of its node"
   - set: { /1/spec/template/spec/containers/0/ports/0/hostPort: 80 }
     says: "Deployment web/web opens port 80 on its node, to whoever reaches the node"
+edges:
+  fail:
+    a port of several digits, beside a folder:
+      {
+        /1/spec/template/spec/containers/0/ports/0/hostPort: 8443,
+        /1/spec/template/spec/volumes: [{ name: a, hostPath: { path: /hostPort 1 } }],
+      }
+  unknown:
+    the other namespaces that are not known: { /1/spec/template/spec/hostPID: (unknown) }
+    shared memory that is not known: { /1/spec/template/spec/hostIPC: (unknown) }

@@ -2,6 +2,7 @@ import { isUnknown } from "@isthmus/core";
 import { podRule } from "../../pod-rules.ts";
 import { kubernetesKind, subject, textAt, type PolicyResource } from "../../resource.ts";
 import { fail, unknown, type Outcome, type Rule } from "../../rule.ts";
+import { hostPathIn } from "../../subjects/host-access.ts";
 import { unstatedAccess } from "../../subjects/stated-access.ts";
 import { firstUnknown } from "../../walk.ts";
 
@@ -15,12 +16,11 @@ const ofPods = podRule({
   reads: ["volumes"],
   check: (pod, { stack }) =>
     unstatedAccess(pod, stack).flatMap((access) => {
-      const [kind, folder = "", readOnly] = access.split(" ");
-      if (kind !== "hostPath" || isUnknown(folder)) return [];
-      const problem =
-        readOnly === undefined
-          ? `${pod.what} can change ${folder} of its node, and with it what others there rely on`
-          : `${pod.what} reads ${folder} of its node, whoever it belongs to`;
+      const { folder, isReadOnly } = hostPathIn(access) ?? {};
+      if (folder === undefined || isUnknown(folder)) return [];
+      const problem = isReadOnly
+        ? `${pod.what} reads ${folder} of its node, whoever it belongs to`
+        : `${pod.what} can change ${folder} of its node, and with it what others there rely on`;
       const fix = `Remove the volume from \`${pod.at}.volumes\`, or state \`${access}\` under \`privileges.hostAccess\`.`;
       return [fail(problem, fix, { part: `hostPath ${folder}` })];
     }),

@@ -27,3 +27,12 @@ bad:
     says: "DaemonSet web/logs reads /var/log of its node, whoever it belongs to"
   - set: { /2/spec/local: null, /2/spec/hostPath: { path: /mnt/films } }
     says: PersistentVolume films gives whoever claims it /mnt/films of the node that the pod happens to run on
+edges:
+  fail:
+    a folder with a blank in its name:
+      { /1/spec/template/spec/volumes/0: { name: data, hostPath: { path: /srv/My Photos } } }
+  pass:
+    another right on the node: { /1/spec/template/spec/hostPID: true }
+  unknown:
+    a folder that is not known: { /1/spec/template/spec/volumes/0: { name: data, hostPath: { path: (unknown) } } }
+    a volume's folder that is not known: { /2/spec: { hostPath: { path: (unknown) } } }

@@ -14,3 +14,7 @@ bad:
     says: "Deployment web/web: container front lets its processes get more rights, by a setuid program of its image"
   - set: { /0/spec/template/spec/containers/0/securityContext: null }
     says: "Deployment web/web: container front lets its processes get more rights, by a setuid program of its image"
+edges:
+  pass:
+    a privileged container, which another rule refuses:
+      { /0/spec/template/spec/containers/0/securityContext: { privileged: true } }

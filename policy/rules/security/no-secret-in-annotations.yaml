@@ -17,3 +17,7 @@ bad:
     says: "Deployment web/web: metadata.annotations.example.org/password holds a secret as plain text"
   - set: { /1/spec/template/metadata/annotations/example.org~1config: x7Hq2mZ9rT4xW8kLp3vB }
     says: "Deployment web/web: spec.template.metadata.annotations.example.org/config holds a text that was drawn by lot, as secrets are"
+edges:
+  fail:
+    pods deep in an object:
+      { /1/spec: { spec: { metadata: { annotations: { password: hunter2 } }, spec: { containers: [{ image: a }] } } } }

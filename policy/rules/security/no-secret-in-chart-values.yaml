@@ -23,3 +23,9 @@ fine:
         /0/values/podAnnotations: { checksum/config: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855 },
       }
     because: a checksum is told to everybody
+edges:
+  unknown:
+    files of values: { /0/valueYamlFiles: [values.yaml] }
+    anything else that is not known: { /0/values/door: (unknown) }
+  pass:
+    a checksum that is not known: { /0/values/checksum: (unknown) }

@@ -19,3 +19,12 @@ bad:
     says: "ConfigMap web/app: data.key.txt holds a text that was drawn by lot, as secrets are"
 fine:
   - set: { /0/data/run.sh: "password=$(cat /run/secrets/password)\nlogin --password \"$password\"\n" }
+edges:
+  not-seen:
+    what a chart makes, of which only lengths are kept:
+      { /+: { type: "isthmus:core:Service", name: shop, props: {} }, /0/$madeBy: 1, /0/data/app.yaml: 120 }
+  fail:
+    what a chart makes, with its texts:
+      { /+: { type: "isthmus:core:Service", name: shop, props: {} }, /0/$madeBy: 1, /0/data/password: hunter2 }
+  pass:
+    a number of our own: { /0/data/port: 80 }

@@ -26,3 +26,50 @@ fine:
       /0/privileges:
         permissions: [{ subject: front, in: cluster, may: ["* verbs"], why: it restarts what hangs }]
     because: its service says why
+edges:
+  fail:
+    every verb and every resource, for two:
+      { /1/rules/0: { apiGroups: [apps], resources: ["*"], verbs: ["*"] }, /2/subjects/1: { kind: User, name: anna } }
+    a Role and its binding:
+      {
+        /1/kind: Role,
+        /1/metadata/namespace: web,
+        /1/rules/0/verbs: ["*"],
+        /2/kind: RoleBinding,
+        /2/metadata/namespace: web,
+        /2/roleRef/kind: Role,
+        /2/subjects/0/namespace: null,
+      }
+    a Role whose binding is in another namespace:
+      {
+        /1/kind: Role,
+        /1/metadata/namespace: other,
+        /1/rules/0/verbs: ["*"],
+        /2/kind: RoleBinding,
+        /2/metadata/namespace: web,
+        /2/roleRef/kind: Role,
+      }
+    a RoleBinding to cluster-admin: { /2/kind: RoleBinding, /2/roleRef/name: cluster-admin }
+    a role that adds itself to one of the API server:
+      {
+        /1/rules/0/verbs: ["*"],
+        /1/metadata/labels:
+          { rbac.authorization.k8s.io/aggregate-to-edit: "true", rbac.authorization.k8s.io/aggregate-to-view: "false" },
+        /2: null,
+      }
+  not-seen:
+    a role that nobody knows: { /2/roleRef/name: other }
+    a RoleBinding to a Role of the name of a built-in one:
+      { /2/kind: RoleBinding, /2/roleRef: { kind: Role, name: cluster-admin } }
+  pass:
+    a role of the API server without a star: { /2/roleRef/name: admin }
+    the same, stated for that namespace:
+      {
+        /1/kind: Role,
+        /1/metadata/namespace: web,
+        /1/rules/0/verbs: ["*"],
+        /2/kind: RoleBinding,
+        /2/metadata/namespace: web,
+        /2/roleRef/kind: Role,
+        /0/privileges: { permissions: [{ subject: front, in: web, may: ["* verbs"], why: it restarts what hangs }] },
+      }

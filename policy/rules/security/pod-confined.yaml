@@ -30,3 +30,13 @@ bad:
 fine:
   - set: { /0/spec/template/spec/securityContext: null }
     because: what is not said is as the runtime has it
+edges:
+  pass:
+    a privileged container, which another rule refuses:
+      { /0/spec/template/spec/containers/0/securityContext: { privileged: true, procMount: Unmasked } }
+    another annotation with that word: { /0/spec/template/metadata/annotations: { example.org/mode: unconfined } }
+  fail:
+    a user and a role of SELinux:
+      { /0/spec/template/spec/containers/0/securityContext/seLinuxOptions: { user: root, role: system_r } }
+    a loosening beside what is not known:
+      { /0/spec/template/spec/containers/0/securityContext: { procMount: Unmasked, runAsUser: (unknown) } }

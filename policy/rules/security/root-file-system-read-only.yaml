@@ -14,3 +14,7 @@ bad:
     says: "Deployment web/web: container front can write to its root file system: whoever gets in can change its programs"
   - set: { /0/spec/template/spec/containers/0/securityContext/readOnlyRootFilesystem: false }
     says: "Deployment web/web: container front can write to its root file system: whoever gets in can change its programs"
+edges:
+  pass:
+    a privileged container, which another rule refuses:
+      { /0/spec/template/spec/containers/0/securityContext: { privileged: true } }

@@ -38,3 +38,102 @@ fine:
     because: that port has TLS for all its routes
   - set: { /1/spec/tls/0/hosts: null }
     because: the certificate is for all its hosts
+edges:
+  pass:
+    bare TCP: { /0/kind: IngressRouteTCP, /0/spec/tls: null }
+    TLS by Traefik's annotation:
+      { /1/spec/tls: null, /1/metadata/annotations: { traefik.ingress.kubernetes.io/router.tls: "true" } }
+    a port with TLS by Traefik's annotation:
+      { /1/spec/tls: null, /1/metadata/annotations: { traefik.ingress.kubernetes.io/router.entrypoints: " websecure" } }
+    the very name, in one of two entries:
+      { /1/spec/tls: [{ hosts: [a.home.arpa] }, { hosts: [b.home.arpa, Photos.home.arpa] }] }
+    an entry for all hosts beside another: { /1/spec/tls: [{ hosts: [a.home.arpa] }, {}] }
+    the port for measurements is no default:
+      {
+        /0/spec/tls: null,
+        /0/spec/entryPoints: null,
+        /+:
+          {
+            apiVersion: v1,
+            kind: Pod,
+            spec:
+              {
+                containers:
+                  [
+                    {
+                      image: traefik,
+                      args:
+                        [
+                          "--entryPoints.a.address=:1",
+                          --entryPoints.a.http.tls,
+                          "--entryPoints.stats.address=:2",
+                          --metrics.prometheus.entryPoint=stats,
+                          --providers.kubernetesCRD.ingressClass=,
+                        ],
+                    },
+                  ],
+              },
+          },
+      }
+    a Traefik of its own class:
+      {
+        /0/spec/tls: null,
+        /0/spec/ingressClassName: home,
+        /+:
+          {
+            apiVersion: v1,
+            kind: Pod,
+            spec:
+              {
+                containers:
+                  [
+                    {
+                      image: traefik,
+                      args:
+                        [
+                          "--entryPoints.web.address=:1",
+                          --entryPoints.web.http.tls,
+                          --providers.kubernetesCRD.ingressClass=home,
+                        ],
+                    },
+                  ],
+              },
+          },
+      }
+  fail:
+    both ports by Traefik's annotation:
+      {
+        /1/spec/tls: null,
+        /1/metadata/annotations: { traefik.ingress.kubernetes.io/router.entrypoints: "websecure, web" },
+      }
+    a wildcard one level too high: { /1/spec/rules/0/host: my.photos.home.arpa }
+    any host, and a certificate for some: { /1/spec/rules/0/host: null }
+    a port that does not exist: { /0/spec/tls: null, /0/spec/entryPoints: [other] }
+    a Gateway with a plain listener, too: { /2/spec/listeners/1: { protocol: HTTP } }
+    a second Gateway: { /3/spec/parentRefs/1: { name: plain } }
+    a Gateway of another namespace: { /3/spec/parentRefs/0/namespace: other }
+    a Gateway without listeners: { /2/spec/listeners: [] }
+    a Traefik for Ingress objects of another class:
+      {
+        /0/spec/tls: null,
+        /+:
+          {
+            apiVersion: v1,
+            kind: Pod,
+            spec:
+              {
+                containers:
+                  [
+                    {
+                      image: traefik,
+                      args:
+                        [
+                          "--entryPoints.web.address=:1",
+                          --entryPoints.web.http.tls,
+                          --providers.kubernetesIngress.ingressClass=other,
+                        ],
+                    },
+                  ],
+              },
+          },
+      }

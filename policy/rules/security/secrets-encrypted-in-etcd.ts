@@ -8,7 +8,8 @@ const clusterType = "isthmus:k3s:Cluster";
 const byInstaller = /\bget\.k3s\.io\b|\bk3s\s+server\b/;
 /** An agent keeps no Secrets: https://docs.k3s.io/reference/env-variables */
 const ofAgents = /\bK3S_URL=|\bk3s\s+agent\b|-\s+agent\b/;
-const flag = /\bsecrets-encryption\b/;
+/** As an argument or in a file, unless it is set to false; `--secrets-encryption-provider` alone turns nothing on. */
+const flag = /\bsecrets-encryption(?![\w-]|[\\"']*[=:][\s\\"']*false)/;
 
 export const secretsEncryptedInEtcd = defineRule({
   id: "secrets-encrypted-in-etcd",
@@ -25,7 +26,7 @@ export const secretsEncryptedInEtcd = defineRule({
 
 function ofCluster(cluster: PolicyResource, stack: StackView): readonly Outcome[] {
   const { secretsEncryption } = recordAt(cluster.props, "settings");
-  if (isUnknown(secretsEncryption)) return [unknown("settings.secretsEncryption")];
+  if ([cluster.props["settings"], secretsEncryption].some(isUnknown)) return [unknown("settings.secretsEncryption")];
   if (secretsEncryption === true) return [];
   const site = sourceOf(cluster, stack);
   const problem = `${cluster.name}: Secrets stand in etcd, in its snapshots and their copies as plain text`;

@@ -18,3 +18,13 @@ bad:
     says: "kubeconfig: connection.proxy trusts whoever answers for 203.0.113.7"
   - set: { /1/create: "scp -o StrictHostKeyChecking=no backup.tar 10.0.20.12:" }
     says: "copy: `create` calls SSH with StrictHostKeyChecking=no, and so trusts whoever answers"
+edges:
+  fail:
+    a machine that was there before:
+      { /+: { type: "isthmus:hosts:Machine", name: pi, props: { plan: { address: 10.0.20.40 } } } }
+    a host that is not known: { /0/connection: { host: (unknown) } }
+    no host: { /0/connection: { user: root } }
+    no file of known hosts: { /1/create: ssh -o "UserKnownHostsFile  /dev/null" 10.0.20.12 }
+    keys of new hosts: { /1/create: ssh -o "stricthostkeychecking = accept-new" 10.0.20.12 }
+  not-applicable:
+    no SSH: { /0/connection: null }

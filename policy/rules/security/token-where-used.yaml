@@ -28,3 +28,23 @@ fine:
     because: these pods take none
   - set: { /2/subjects: [], "/0/claims/0": { capability: secrets, ask: { path: shop, serviceAccount: front } } }
     because: it logs in to Vault with it
+edges:
+  pass:
+    the former key for the account:
+      { /3/spec/template/spec/serviceAccountName: null, /3/spec/template/spec/serviceAccount: front }
+    a ClusterRoleBinding: { /2/kind: ClusterRoleBinding }
+    the default account logs in to Vault:
+      { /3/spec/template/spec/serviceAccountName: null, /0/claims/0: { capability: secrets, ask: {} } }
+  fail:
+    no account: { /3/spec/template/spec/serviceAccountName: null }
+    a user of that name: { /2/subjects/0/kind: User }
+  not-seen:
+    an account of another namespace: { /1/metadata/namespace: other, /2/subjects: [] }
+    an account of another name: { /1/metadata/name: other, /2/subjects: [] }
+  unknown:
+    a ClusterRoleBinding for somebody who is not known:
+      {
+        /2/subjects: [],
+        /+: { apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, subjects: (unknown) },
+      }
+    a switch that is not known: { /3/spec/template/spec/automountServiceAccountToken: (unknown) }

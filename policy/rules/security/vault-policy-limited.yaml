@@ -16,3 +16,20 @@ bad:
     says: "web: tokenPolicies lets whoever has it read or change everything in Vault"
 fine:
   - set: { /0/policy: 'path "*" { capabilities = ["deny"] }' }
+edges:
+  fail:
+    everything, by levels: { /0/policy: "path  \"+/+/*\"\n{ capabilities = [\"read\"] }" }
+    a policy in a script:
+      { /+: { apiVersion: v1, kind: ConfigMap, data: { run: 'echo "path \"*\" { capabilities = [\"read\"] }"' } } }
+    a policy as a map in an object:
+      { /+: { apiVersion: example.org/v1, kind: Policy, spec: { path: { sys/seal: { capabilities: [sudo] } } } } }
+  pass:
+    everything below a path:
+      { /0/policy: 'path "+/data/*"{ capabilities = ["read"] } path "*/metadata" { capabilities = ["read"] }' }
+    a comment: { /0/policy: "// path \"*\" { capabilities = [\"read\"] }\npath \"a\" { capabilities = [\"read\"] }" }
+    capabilities of a container, and root elsewhere:
+      {
+        /+: { apiVersion: v1, kind: Pod, spec: { "*": { capabilities: [sudo] }, policies: [root], policy: (unknown) } },
+      }
+    root under another key: { /1/policiesOfOthers: [root] }
+    something else that is not known: { /1/policyName: (unknown), /1/defaultPolicies: (unknown) }
