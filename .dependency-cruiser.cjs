@@ -40,6 +40,7 @@ const mayImport = {
   // Runs where there are rights at GitHub, without any package.
   "tools/ci": [],
   "tools/deploy": [...upToThePlan, "program", "policy", "cli"],
+  "tools/mutation": [],
   "tools/release": [],
   tests: [...upToThePlan, "program", "policy", "cli", "tools"],
 };

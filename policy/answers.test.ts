@@ -3,7 +3,7 @@
  * a change of them is seen. `ISTHMUS_WRITE_ANSWERS=1 npm test -- policy/answers.test.ts` records them again: read them before you commit.
  */
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { unknownMark } from "@isthmus/core";
 import { answersTo } from "./evaluate.ts";
@@ -37,7 +37,8 @@ describe("the answers of", () => {
         .flatMap(({ about, lines }) => [`# ${about}`, ...differences(usual, lines), ""]);
       const text = ["# good", ...usual, "", ...sections].join("\n");
       if (process.env["ISTHMUS_WRITE_ANSWERS"] === "1") writeFileSync(answersFile, text);
-      assert.equal(text, readFileSync(answersFile, "utf8"));
+      const recorded = existsSync(answersFile) ? readFileSync(answersFile, "utf8") : "";
+      assert.equal(text, recorded, "if the new words are right, record them with ISTHMUS_WRITE_ANSWERS=1");
     });
   }
 });

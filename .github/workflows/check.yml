@@ -37,3 +37,21 @@ jobs:
       - run: npm run fresh
       - run: npm run shellcheck
       - run: npm run workflows
+
+  # The tests of each changed rule have to notice nine of ten faults that are put into it.
+  mutation:
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          # The merge that GitHub has tried, and its parents: the first is what the pull request is merged into.
+          fetch-depth: 2
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm ci --no-audit --no-fund
+      - run: npm run mutation -- --since HEAD^1
