@@ -34,10 +34,15 @@ export function routeRule<Settings = unknown>({ check, ...facts }: OfRoutes<Sett
       );
       if (open !== undefined) return [unknown(open[0])];
       const routes = routesOf(resource, context.stack);
-      if (routes.length === 0) return [notApplicable("it has no routes")];
+      if (routes.length === 0) return [withoutRoutes(spec)];
       return routes.flatMap((route) => judged(check(route, context), route, context));
     },
   });
+}
+
+function withoutRoutes(spec: unknown): Outcome {
+  const open = firstUnknown("spec", spec);
+  return open === undefined ? notApplicable("it has no routes") : unknown(open);
 }
 
 /** The same about those that the internet reaches, and that lead somewhere. */

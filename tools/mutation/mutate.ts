@@ -39,6 +39,7 @@ else {
     testRunner: "policy",
     plugins: [join(import.meta.dirname, "runner.ts")],
     testRunnerNodeArgs: ["--import", "tsx"],
+    checkerNodeArgs: ["--import", "tsx"],
     coverageAnalysis: "perTest",
     concurrency: 1,
     ignorePatterns: ["/*", "!/policy"],
@@ -49,6 +50,6 @@ else {
     reporters: ["progress-append-only", "clear-text", "html"],
     clearTextReporter: { reportTests: false, logTests: false, reportMutants: values.full !== true },
     htmlReporter: { fileName: `${kept}/report.html` },
-    warnings: { slow: false },
+    warnings: false,
   }).runMutationTest();
 }

@@ -112,7 +112,7 @@ async function runFile(
   const failed = (id: string, error: unknown) =>
     results.push({ ...facts(id), status: TestStatus.Failed, failureMessage: String(error).slice(0, 500) });
   const idOf = (test: Mocha.Runnable) => `${file}: ${test.fullTitle()}`;
-  stryker.currentTestId = undefined;
+  delete stryker.currentTestId;
   mocha.suite.emit("pre-require", globalThis, file, mocha);
   try {
     loaders[file]?.();
