@@ -19,3 +19,4 @@ edges:
     two volumes without room: { /1/footprint/workloads/1/stores/size: 80Gi, /1/footprint/workloads/2/stores/size: 80Gi }
   pass:
     a copy on every host: { /1/footprint/storageClasses/0/copies: 3 }
+    two hosts: { /0/topology/hosts: [pve-a-1, pve-a-2] }

@@ -42,6 +42,7 @@ edges:
               },
           },
       }
+    two hosts: { /0/topology/hosts: [pve-a-1, pve-a-2] }
   fail:
     two workloads without room:
       { /1/footprint/workloads/0/requests/memory: 9Gi, /1/footprint/workloads/2/requests/memory: 9Gi }

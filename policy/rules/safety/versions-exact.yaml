@@ -26,6 +26,7 @@ edges:
     a version with long numbers and a suffix: { /0/version: v10.20.30-rc.1+build }
     a chart by an absolute path: { /0/chart: /charts/shop, /0/version: null }
     an archive: { /0/chart: shop-1.4.0.tgz, /0/version: null }
+    something without a version: { /+: { apiVersion: v1, kind: ConfigMap } }
   fail:
     a range after a version: { /0/version: 1.4.0 - 1.5.0 }
     an empty version: { /2/spec/version: "" }

@@ -28,3 +28,5 @@ edges:
     keys of new hosts: { /1/create: ssh -o "stricthostkeychecking = accept-new" 10.0.20.12 }
   not-applicable:
     no SSH: { /0/connection: null }
+  pass:
+    a connection of something else: { /+: { type: "example:index:Database", name: db, props: { connection: { host: db } } } }
