@@ -4,6 +4,7 @@ import { compliant, deployment, site, spoiled } from "./fixtures/resources.ts";
 import { exceptionsInOrder } from "./rules/safety/exceptions-in-order.ts";
 import { containerNotPrivileged } from "./rules/security/container-not-privileged.ts";
 import { imageHasVersion } from "./rules/security/image-has-version.ts";
+import { viewOf } from "./stack-view.ts";
 
 const today = "2026-12-24";
 const container = (index: number) => ["props", "spec", "template", "spec", "containers", index];
@@ -105,6 +106,13 @@ describe("an exception", () => {
         "Name the one that is meant with `part`; another one needs an exception of its own.",
       ],
     );
+  });
+
+  it("is judged by exceptions-in-order, which looks at no resource", () => {
+    const context = { settings: {}, stack: viewOf(new Map()) };
+    const { id, scope } = exceptionsInOrder;
+    const said = [id, scope, exceptionsInOrder.applies(site), exceptionsInOrder.check(site, context)];
+    assert.deepEqual(said, ["exceptions-in-order", "stack", false, []]);
   });
 
   it("is not judged while that rule is disabled", () => {

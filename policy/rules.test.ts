@@ -43,6 +43,7 @@ describe("rules", () => {
       for (const text of [rule.summary, rule.fix]) assert.match(text, /^[A-Z].{30,}\.$/s);
       assert.ok(["low", "medium", "high", "critical"].includes(rule.severity));
       assert.ok(["advisory", "mandatory"].includes(rule.enforcement));
+      assert.ok(["resource", "stack"].includes(rule.scope));
       assert.match(rule.docs, /^https:\/\/|^policy\/README\.md$/);
       const schema = z.toJSONSchema(rule.settings, { io: "input" });
       assert.equal(schema.additionalProperties, false);

@@ -5,3 +5,7 @@ bad:
 fine:
   - set: { /0/topology/nodes/3/host: pve-a-2 }
     because: agents may share a host
+edges:
+  fail:
+    facts that cannot be read: { /0/topology/nodes: none }
+    three servers on one host: { /0/topology/nodes/1/host: pve-a-1, /0/topology/nodes/2/host: pve-a-1 }

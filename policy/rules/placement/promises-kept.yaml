@@ -12,7 +12,8 @@ edges:
     every loss within a site:
       { /0/promises/0/survives: [{ loss: pod }, { loss: node }, { loss: internet }, { loss: dns }] }
     the loss of power: { /0/promises/0/survives: [{ loss: power }] }
-    the loss of a node alone, with two servers on one host: { /0/promises/0/survives: [{ loss: node }], /0/topology/nodes/1/host: pve-a-1 }
+    the loss of a node alone, with two servers on one host:
+      { /0/promises/0/survives: [{ loss: node }], /0/topology/nodes/1/host: pve-a-1 }
   fail:
     a service that has its only pod on one node: { /0/promises/0/service: site-a/shop }
     the loss of its own site: { /0/promises/0/survives: [{ loss: site }] }

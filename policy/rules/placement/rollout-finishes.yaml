@@ -49,4 +49,41 @@ edges:
   unknown:
     nodes that are not known: { /0/topology: (unknown) }
   fail:
-    pods that a footprint states, with a claim: { /+: { type: "isthmus:core:Service", name: web, props: { instance: web, site: site-a, from: "#", footprint: { workloads: [{ name: front, controller: Deployment, members: { perSite: { site-a: 3 } }, selector: { app: web }, requests: { memory: 1Mi, cpu: 1m }, limits: { memory: 1Mi }, architectures: [amd64], uses: [], reads: { kind: any }, writes: { kind: any }, restarts: { by: itself, within: 1m }, runsOn: { required: [], preferred: [], tolerations: [], spread: [{ over: node, required: true }] } }] } } }, /1/$parent: 2, /1/spec/strategy: null, /1/spec/template/spec/volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }] }
+    pods that a footprint states, with a claim:
+      {
+        /+:
+          {
+            type: "isthmus:core:Service",
+            name: web,
+            props:
+              {
+                instance: web,
+                site: site-a,
+                from: "#",
+                footprint:
+                  {
+                    workloads:
+                      [
+                        {
+                          name: front,
+                          controller: Deployment,
+                          members: { perSite: { site-a: 3 } },
+                          selector: { app: web },
+                          requests: { memory: 1Mi, cpu: 1m },
+                          limits: { memory: 1Mi },
+                          architectures: [amd64],
+                          uses: [],
+                          reads: { kind: any },
+                          writes: { kind: any },
+                          restarts: { by: itself, within: 1m },
+                          runsOn:
+                            { required: [], preferred: [], tolerations: [], spread: [{ over: node, required: true }] },
+                        },
+                      ],
+                  },
+              },
+          },
+        /1/$parent: 2,
+        /1/spec/strategy: null,
+        /1/spec/template/spec/volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }],
+      }

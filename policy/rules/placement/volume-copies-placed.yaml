@@ -23,7 +23,6 @@ edges:
         /1/footprint/storageClasses/0/copies: 3,
         /1/footprint/storageClasses/0/places: [{ node: k3s-a-agent-1, path: /a }, { node: k3s-a-agent-2, path: /a }],
       }
-    a service of the second of two sites: { /1/site: site-b, /+: { type: "isthmus:core:Site", name: site-b, props: { site: site-b, from: "#", topology: { name: site-b, hosts: [], nodes: [] } } } }
   pass:
     the same for a class that only keeps copies on distinct nodes:
       { /2/parameters/numberOfReplicas: "3", /0/topology/nodes/4/host: pve-a-1 }
@@ -34,6 +33,15 @@ edges:
         /1/footprint/storageClasses/0/copies: 4,
         /1/footprint/storageClasses/0/tolerations: [{ key: app-type, value: db, effect: NoSchedule }],
       }
-    an object in a stack with two sites: { /2/parameters/numberOfReplicas: "4", /+: { type: "isthmus:core:Site", name: site-b, props: { site: site-b, from: "#", topology: { name: site-b, hosts: [], nodes: [] } } } }
+    an object in a stack with two sites:
+      {
+        /2/parameters/numberOfReplicas: "4",
+        /+:
+          {
+            type: "isthmus:core:Site",
+            name: site-b,
+            props: { site: site-b, from: "#", topology: { name: site-b, hosts: [], nodes: [] } },
+          },
+      }
   unknown:
     nodes that are not known: { /0/topology: (unknown) }

@@ -67,7 +67,12 @@ edges:
             issuers: "https://shop.example.org",
           },
       }
-    a provider that only another service names: { /+: { type: "isthmus:core:Service", name: argo, props: {} }, /1/$parent: 3, /1/values/configs/cm: { admin.enabled: false } }
+    a provider that only another service names:
+      {
+        /+: { type: "isthmus:core:Service", name: argo, props: {} },
+        /1/$parent: 3,
+        /1/values/configs/cm: { admin.enabled: false },
+      }
   not-applicable:
     what is not in a cluster:
       { /+: { type: "command:local:Command", name: it, props: { admin.enabled: false } }, /2: null, /1: null }

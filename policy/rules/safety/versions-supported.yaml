@@ -29,3 +29,7 @@ edges:
   pass:
     an old image in an annotation: { /1/metadata/annotations: { image: "redis:7.0.1" } }
     a cluster without a version: { /0/settings: {} }
+    something that runs no image:
+      { /+: { type: "random:index/randomId:RandomId", name: id, props: { image: "redis:7.0.1" } } }
+  not-seen:
+    a release whose objects nobody knows: { /+: { type: "kubernetes:helm.sh/v3:Release", name: shop, props: {} } }

@@ -15,4 +15,12 @@ describe("image-from-allowed-registry", () => {
     });
     assert.deepEqual(imageFromAllowedRegistry.settings.parse({}), { registries: [...new Set(images)].sort() });
   });
+
+  it("are named as in an image, without a scheme or a slash at the end", () => {
+    const refusal = (name: string) =>
+      imageFromAllowedRegistry.settings.safeParse({ registries: [name] }).error?.message;
+    for (const name of ["ghcr.io/example", "10.0.20.5:5000"]) assert.equal(refusal(name), undefined);
+    for (const name of ["ghcr.io/", "/ghcr.io", "*.example.org", "ghcr.io/*"])
+      assert.match(refusal(name) ?? "", /a registry such as ghcr\.io/);
+  });
 });

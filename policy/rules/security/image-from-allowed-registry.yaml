@@ -14,6 +14,7 @@ edges:
   not-seen:
     a repository whose registry the chart fills in: { /0/spec: { image: { repository: example/shop, tag: 1.2.3 } } }
     a tag alone: { /0/spec: { operator: { tag: 1.2.3 } } }
+    a repository that begins like a registry: { /0/spec: { image: { repository: dashboard/web, tag: 1.2.3 } } }
   fail:
     a repository with its registry: { /0/spec: { image: { registry: example.org, repository: shop, tag: 1.2.3 } } }
   not-applicable:

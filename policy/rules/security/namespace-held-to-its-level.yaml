@@ -46,4 +46,4 @@ edges:
             data: { hostPID: true, containers: [{ image: a }] },
           },
       }
-    a namespace that is called otherwise than its resource: { /1/metadata: { name: photos, labels: { pod-security.kubernetes.io/enforce: privileged } } }
+    a namespace that is called otherwise than its resource: { /2/metadata/name: web }

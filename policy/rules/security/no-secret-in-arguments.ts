@@ -8,7 +8,7 @@ export const noSecretInArguments = containerRule({
   enforcement: "mandatory",
   fix: "State the secret in `services.NAME.secrets`, and give the program the Secret as a file or a variable; write `$(VARIABLE)` in `args` where it takes nothing else. Arguments stand in the pod's description, and in the node's list of processes.",
   docs: "https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/",
-  reads: ["command", "args"],
+  reads: [],
   check: ({ what, at, pod }) =>
     ["command", "args"].flatMap((root) =>
       refuseSecrets({

@@ -21,3 +21,10 @@ bad:
     says: "Deployment web/web: container front: command[2] holds a secret as plain text"
 fine:
   - set: { /1/spec/template/spec/containers/0/args/1: --password-file=/run/secrets/password }
+edges:
+  fail:
+    a secret in the command, beside arguments that are not known:
+      {
+        /1/spec/template/spec/containers/0/command: [--password=hunter2],
+        /1/spec/template/spec/containers/0/args: (unknown),
+      }

@@ -8,7 +8,7 @@ export const noSecretInEnvironment = containerRule({
   enforcement: "mandatory",
   fix: "State the secret in `services.NAME.secrets`, and write `valueFrom: {secretKeyRef: {name, key}}` in place of `value`: whoever may look at pods reads the values of their variables.",
   docs: "https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/",
-  reads: ["env"],
+  reads: [],
   check: ({ what, at, pod }) =>
     refuseSecrets({
       what,

@@ -57,7 +57,27 @@ edges:
           { rbac.authorization.k8s.io/aggregate-to-edit: "true", rbac.authorization.k8s.io/aggregate-to-view: "false" },
         /2: null,
       }
-    a role beside bindings of others: { /1/rules/0/verbs: ["*"], /+: [{ apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: { name: own, namespace: web }, roleRef: { kind: ClusterRole, name: shop }, subjects: [{ kind: User, name: anna }] }, { apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: { name: admins }, roleRef: { kind: ClusterRole, name: cluster-admin }, subjects: [{ kind: User, name: ben }] }] }
+    a role beside bindings of others:
+      {
+        /1/rules/0/verbs: ["*"],
+        /+:
+          [
+            {
+              apiVersion: rbac.authorization.k8s.io/v1,
+              kind: RoleBinding,
+              metadata: { name: own, namespace: web },
+              roleRef: { kind: ClusterRole, name: shop },
+              subjects: [{ kind: User, name: anna }],
+            },
+            {
+              apiVersion: rbac.authorization.k8s.io/v1,
+              kind: ClusterRoleBinding,
+              metadata: { name: admins },
+              roleRef: { kind: ClusterRole, name: cluster-admin },
+              subjects: [{ kind: User, name: ben }],
+            },
+          ],
+      }
   not-seen:
     a role that nobody knows: { /2/roleRef/name: other }
     a RoleBinding to a Role of the name of a built-in one:

@@ -29,4 +29,5 @@ edges:
   not-applicable:
     no SSH: { /0/connection: null }
   pass:
-    a connection of something else: { /+: { type: "example:index:Database", name: db, props: { connection: { host: db } } } }
+    a connection of something else:
+      { /+: { type: "example:index:Database", name: db, props: { connection: { host: db } } } }
