@@ -14,8 +14,8 @@ export interface Verification {
 /** The switches in a resource, whatever each program calls its own. */
 export function verificationsOf(resource: PolicyResource, stack: StackView): readonly Verification[] {
   if (isStated(resource, stack)) return [];
-  return nodesOf(inputsOf(resource)).flatMap((node): Verification[] => {
-    if (typeof node.value === "object") return [];
+  const leaves = nodesOf(inputsOf(resource)).filter(({ value }) => typeof value !== "object");
+  return leaves.flatMap((node): Verification[] => {
     const flag = typeof node.value === "string" ? /^--([a-z][\w-]*)(?:=(\w+))?$/i.exec(node.value) : null;
     if (isUnknown(node.value) && inList.test(node.keys.slice(-2).join("")))
       return [{ at: placeOf(node), is: "unknown" }];
