@@ -24,7 +24,7 @@ const preview = declare({
 
 const policy = declare({
   name: "policy",
-  summary: "measures what the policies add to a preview, in process and under the engine (Linux)",
+  summary: "measures what the policies add to a preview (Linux)",
   arguments: {},
   options: {
     nodes: preset(several(wholeNumber("counts", "machines of each fleet", 1)), [6, 300, 1000]),

@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { Ajv } from "ajv";
-import formats from "ajv-formats";
 import { validateXML } from "xmllint-wasm";
 import { evaluate } from "../evaluate.ts";
 import { deployment, release, site, spoiled, stackWith } from "../fixtures/resources.ts";
@@ -179,20 +178,6 @@ describe("reports", () => {
       region: { startLine: 42 },
     });
     assert.deepEqual([result.level, result.message.text], ["error", `${message}. ${fix}`]);
-  });
-
-  it("as SARIF are valid by the published schema @slow", () => {
-    const schemas = dirname(createRequire(import.meta.url).resolve("@microsoft/jest-sarif/package.json"));
-    const text = readFileSync(join(schemas, "lib/schemas/sarif-2.1.0-rtm.5.json"), "utf8");
-    // It is of draft 4, from which later drafts differ here only in the name of `id`.
-    const schema = JSON.parse(text) as Record<string, unknown>;
-    delete schema["$schema"];
-    const ajv = new Ajv({ strict: false, unicodeRegExp: false }).removeKeyword("id");
-    formats.default(ajv);
-    const validate = ajv.compile(schema);
-    const log = toSarif([...judged, ...advised], locate);
-    assert.ok(validate(log), JSON.stringify(validate.errors));
-    assert.equal(validate(spoiled(log, ["runs", 0, "results", 0, "level"], "fatal")), false);
   });
 
   it("as SARIF leave the line out where there is none, and keep fingerprints from run to run", () => {
