@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { keptFolder } from "../../../policy/charts.ts";
@@ -7,6 +7,7 @@ import { Fleet, must } from "../../../tests/kits/engine/harness.ts";
 import { repository } from "../../../tests/kits/fleets/two-sites.ts";
 import { previewOf, type BenchOptions } from "../preview.ts";
 import { writeStackFiles } from "../stack-files.ts";
+import { processorTime } from "./processor-time.ts";
 import { costOf, type Cost, type Times } from "./result.ts";
 
 /** Previews the default sites, grown to each size, with and without policies. */
@@ -45,11 +46,9 @@ async function underEngine(size: number, rounds: number): Promise<Times["engine"
       empty: { policyPack: join(import.meta.dirname, "empty-pack") },
       ours: { policyPack: join(repository, "policy") },
     };
-    return await least(rounds, packs, async (pack) => {
-      const before = timeOfChildren();
-      must(await stack.preview(pack));
-      return timeOfChildren() - before;
-    });
+    // The first run fills caches.
+    must(await stack.preview());
+    return await least(rounds, packs, (pack) => processorTime(async () => must(await stack.preview(pack))));
   } finally {
     fleet.dispose();
   }
@@ -66,10 +65,4 @@ async function least<Name extends string, Variant>(
     for (const [name, variant] of Object.entries<Variant>(variants))
       best[name] = Math.min(best[name] ?? Infinity, await measure(variant));
   return best;
-}
-
-/** Milliseconds that this process's ended children, and theirs, have used: `cutime` and `cstime` of proc_pid_stat(5), in ticks of 10 ms. */
-function timeOfChildren(): number {
-  const fields = readFileSync("/proc/self/stat", "utf8").split(") ").at(-1)?.split(" ") ?? [];
-  return (Number(fields[13]) + Number(fields[14])) * 10;
 }
