@@ -1,3 +1,4 @@
+import { kubeVipAlerts } from "@isthmus/k3s";
 import { alertsFire, hasPromtool, type Series } from "../tests/kits/alerts/promtool.ts";
 import { catalogue } from "./catalogue.ts";
 
@@ -15,6 +16,12 @@ const roles = {
   'cnpg_pg_replication_in_recovery{pod="main-1"}': "0x2000",
   'cnpg_pg_replication_in_recovery{pod="main-2"}': "1x2000",
 };
+
+const volume = (name: string, storageClass: string, { backupAt = 0, writes = 1 } = {}): Series => ({
+  [`longhorn_volume_last_backup_at{volume="${name}"}`]: `${backupAt}x1700`,
+  [`longhorn_volume_write_iops{volume="${name}"}`]: `${writes}x1700`,
+  [`kube_persistentvolume_info{persistentvolume="${name}",storageclass="${storageClass}"}`]: "1x1700",
+});
 
 /** By service and alert. Beside what breaks, most have something that looks alike and must stay silent. */
 const cases: Readonly<Record<string, Readonly<Record<string, Case>>>> = {
@@ -51,6 +58,55 @@ const cases: Readonly<Record<string, Readonly<Record<string, Case>>>> = {
         'longhorn_volume_write_iops{pvc="idle"}': "0x3000 1x100",
         'longhorn_volume_last_backup_at{pvc="cache"}': "0x3100",
         'longhorn_volume_write_iops{pvc="cache"}': "1x3100",
+      },
+    },
+    VolumeNeverBackedUp: {
+      quiet: "26h",
+      fires: "27h",
+      labels: { volume: "a" },
+      series: {
+        'kube_cronjob_info{cronjob="daily-backup"}': "1x1700",
+        ...volume("a", "longhorn-replicated"),
+        ...volume("saved", "longhorn-replicated", { backupAt: 60 }),
+        ...volume("unused", "longhorn-replicated", { writes: 0 }),
+        ...volume("cache", "longhorn-local-no-backup"),
+        ...volume("claimed", "longhorn-2-copies-no-backup-0a1b2c"),
+      },
+    },
+  },
+  metallb: {
+    AddressNotAnnounced: {
+      ...inTheSecondHour,
+      labels: { service: "a", ip: "10.0.0.1" },
+      series: {
+        'kube_service_status_load_balancer_ingress{service="a",ip="10.0.0.1"}': "1x130",
+        'metallb_speaker_announced{ip="10.0.0.1",node="one"}': "1x60 stale",
+        'kube_service_status_load_balancer_ingress{service="moves",ip="10.0.0.2"}': "1x130",
+        'metallb_speaker_announced{ip="10.0.0.2",node="one"}': "1x60 stale",
+        'metallb_speaker_announced{ip="10.0.0.2",node="two"}': "_x62 1x70",
+      },
+    },
+    LoadBalancerConfigStale: {
+      ...inTheSecondHour,
+      labels: {},
+      series: { metallb_k8s_client_config_stale_bool: rises },
+    },
+  },
+  "kube-vip": {
+    ApiAddressNotHeld: {
+      ...inTheSecondHour,
+      labels: {},
+      series: {
+        'kube_lease_renew_time{namespace="kube-system",lease="plndr-cp-lock"}': "0+60x60 3600x70",
+        'kube_lease_renew_time{namespace="kube-system",lease="kube-scheduler"}': "0+60x130",
+      },
+    },
+    ApiAddressFlaps: {
+      ...inTheSecondHour,
+      labels: {},
+      series: {
+        'kube_pod_container_status_restarts_total{namespace="kube-system",container="kube-vip"}': "0x30 2x29 2+0.2x70",
+        'kube_pod_container_status_restarts_total{namespace="kube-system",container="coredns"}': "0+1x130",
       },
     },
   },
@@ -145,8 +201,11 @@ describe("alerts of the platform, in the real evaluator", () => {
   before(hasPromtool);
 
   for (const [name, ofService] of Object.entries(cases)) {
-    const service = catalogue.find((one) => one.name === name)!;
-    const all = service.alerts!({ instance: name, namespace: name, args: { clusters: {} } });
+    const service = catalogue.find((one) => one.name === name);
+    const all =
+      name === "kube-vip"
+        ? kubeVipAlerts
+        : service!.alerts!({ instance: name, namespace: name, args: { clusters: {} } });
     for (const [alert, { series, labels, quiet, fires }] of Object.entries(ofService)) {
       it(`${name}: ${alert} is silent after ${quiet}, and fires once after ${fires}`, () => {
         alertsFire({ rules: all.filter((rule) => rule.alert === alert) }, series, [

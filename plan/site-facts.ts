@@ -9,6 +9,7 @@ import {
   type SiteNetwork,
   type SnapshotFacts,
 } from "@isthmus/core";
+import { kubeVipAlerts, kubeVipDashboard } from "@isthmus/k3s";
 import type { Model, SiteModel } from "../config/load.ts";
 import type { SiteStatement } from "./plans.ts";
 
@@ -17,6 +18,7 @@ export function siteFacts(site: SiteModel, model: Model): SiteFacts {
   const domainOf = (name: string): string => `${name}.${model.fleet.domain}`;
   // Two instances of a service are told of by the same rules, unless these name what is theirs.
   const alerts = unique(site.services.flatMap(({ service, ...instance }) => service.alerts?.(instance) ?? []));
+  const hasKubeVip = site.kubernetes.api.kind === "kube-vip";
   return {
     name: site.name,
     domain: domainOf(site.name),
@@ -39,13 +41,14 @@ export function siteFacts(site: SiteModel, model: Model): SiteFacts {
     peers: model.sites
       .filter(({ name }) => name !== site.name)
       .map(({ name, nodes }) => ({ name, domain: domainOf(name), nodes: nodesOnOverlay(nodes) })),
-    alerts,
+    alerts: [...alerts, ...(hasKubeVip ? kubeVipAlerts : [])],
     scrapes: site.services.flatMap(({ service, instance, namespace }) =>
       service.scrape === undefined ? [] : [{ instance, namespace, ...service.scrape({ instance, namespace }) }],
     ),
     dashboards: [
       ...unique(site.services.flatMap(({ service }) => service.dashboard ?? [])),
       ...backupDashboards(alerts),
+      ...(hasKubeVip ? [kubeVipDashboard] : []),
     ],
     namespaces: unique(site.services.map(({ namespace }) => namespace)).toSorted(),
   };

@@ -31,6 +31,13 @@ const ofClientKey = {
   validityPeriodHours: sealingHours,
 };
 
+/** The same of a server, whose clients are given this very certificate. */
+const ofServerKey = (name: string) => ({
+  ...ofClientKey,
+  allowedUses: ["digital_signature", "server_auth"],
+  dnsNames: [name],
+});
+
 /** As https://github.com/bitnami-labs/sealed-secrets/blob/v0.36.6/pkg/crypto/keys.go makes them: only RSA is known there. */
 const ofSealingKey = {
   algorithm: { algorithm: "RSA", rsaBits: 4096 },
@@ -73,7 +80,7 @@ export class GeneratedSecrets extends pulumi.ComponentResource {
     const { algorithm, ...certified } =
       wanted.kind === "certificateAuthority"
         ? { ...ofAuthority, algorithm: { algorithm: "ECDSA", ecdsaCurve: wanted.curve ?? "P384" } }
-        : { sealingKey: ofSealingKey, clientKey: ofClientKey }[wanted.kind];
+        : { sealingKey: ofSealingKey, clientKey: ofClientKey, serverKey: ofServerKey(wanted.commonName) }[wanted.kind];
     const key = new PrivateKey(name, algorithm, { parent: this });
     const subject = { commonName: wanted.commonName };
     const certificate = new SelfSignedCert(

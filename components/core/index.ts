@@ -66,5 +66,7 @@ export * from "./workload.ts";
 export { amountsOf, mebibytes } from "./written-amounts.ts";
 export { runsOnOf, volumesMountedBy } from "./written-places.ts";
 export * from "./yaml.ts";
+export { nginxProxy } from "./nginx-proxy.ts";
 export { plainServer } from "./plain-server.ts";
 export { singlePod } from "./single-pod.ts";
+export * from "./scrape.ts";

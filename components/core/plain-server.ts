@@ -4,7 +4,7 @@ import type { ObjectPlan, Values } from "./plan.ts";
 import type { ServiceContext } from "./service.ts";
 
 /** A program that needs no chart: one unprivileged container without access to the API server. */
-interface PlainServer {
+export interface PlainServer {
   /** Its name in the footprint. */
   readonly workload: string;
   /** Of its objects. */
@@ -17,6 +17,8 @@ interface PlainServer {
   readonly container: Values;
   /** Files by name, mounted in /config; a change restarts the pods. Nothing secret. */
   readonly config?: Readonly<Record<string, string>>;
+  /** Secrets by the folder that each is mounted in, below /secrets. */
+  readonly secrets?: Readonly<Record<string, string>>;
   /** Where it may write, and how much. Lost with the pod. */
   readonly scratch?: { readonly path: string; readonly size: string };
   readonly after?: readonly string[];
@@ -61,9 +63,13 @@ export function plainServer(
   ];
 }
 
-function podOf({ workload, name, user, container, config, scratch }: PlainServer): Values {
+function podOf({ workload, name, user, container, config, secrets = {}, scratch }: PlainServer): Values {
   const mounted = [
     ...(config === undefined ? [] : [{ mountPath: "/config", volume: { name: "config", configMap: { name } } }]),
+    ...Object.entries(secrets).map(([folder, secretName]) => ({
+      mountPath: `/secrets/${folder}`,
+      volume: { name: folder, secret: { secretName } },
+    })),
     ...(scratch === undefined
       ? []
       : [{ mountPath: scratch.path, volume: { name: "scratch", emptyDir: { sizeLimit: scratch.size } } }]),

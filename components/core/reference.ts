@@ -34,7 +34,7 @@ export interface MadeObject {
  */
 export type GeneratedPart = "password" | "fingerprint" | "bcrypt" | "certificate" | "privateKey" | "publicKey";
 
-/** What the program generates once: a password, a CA of the site, a key whose certificate others encrypt with, or one by which a client is known. */
+/** What the program generates once: a password, a CA of the site, a key whose certificate others encrypt with, or one by which a client or server is known. */
 export type Generated =
   | { readonly name: string; readonly kind: "password"; readonly length: number }
   /** Ed25519, both halves in OpenSSH's formats. */
@@ -46,7 +46,7 @@ export type Generated =
       /** Of its key, where those who read its certificate know no other one. Default: P384. */
       readonly curve?: "P256" | undefined;
     }
-  | { readonly name: string; readonly kind: "sealingKey" | "clientKey"; readonly commonName: string };
+  | { readonly name: string; readonly kind: "sealingKey" | "clientKey" | "serverKey"; readonly commonName: string };
 
 export const secret = (name: string): Reference => ({ $secret: name });
 export const generated = (name: string, part: GeneratedPart): Reference => ({ $generated: name, part });

@@ -87,3 +87,4 @@ export { k3sSettings, type K3sSettings, type K3sSettingsInput } from "./settings
 export { scripts } from "./scripts/scripts.ts";
 export { clusterUpkeep, type ClusterUpkeep } from "./resources/upkeep.ts";
 export { knownVersions } from "./settings/versions.ts";
+export { kubeVipAlerts, kubeVipDashboard } from "./files/kube-vip-metrics.ts";

@@ -100,18 +100,6 @@ config:
         drives: local-path
         reach: { network: overlay, port: 30010 }
         hostName: s3.site-b.home.arpa
-      minio-measured:
-        service: own
-        namespace: minio
-        manifests: apps/minio-measured.yaml
-        claims:
-          alerts:
-            metrics:
-              alerts:
-                - alert: MinIOHealingActive
-                  expr: minio_heal_objects_heal_total > 1000
-                  for: 30m
-                  summary: MinIO heals what it missed
       vault:
         voters: 3
         unseal: cluster
@@ -178,6 +166,10 @@ config:
                   expr: kube_endpoint_address{endpoint="vault-active"} unless kube_endpoint_address{endpoint="vault-active"} offset 5m
                   for: 1m
                   summary: Another server leads Vault
+                - alert: MinIOHealingActive
+                  expr: minio_heal_objects_heal_total > 1000
+                  for: 30m
+                  summary: MinIO heals what it missed
 
       external-dns:
         cloudflare: { zones: [example.com], token: cloudflareToken }

@@ -124,7 +124,6 @@ prometheus:
     - site-b: services.monitoring
     - site-b: promises.monitoring
     - site-b: services.site-a-from-here
-    - site-b: services.minio-measured
     - site-a: services.monitoring.sites
     - site-a: services.monitoring.history
 thanos:
@@ -190,9 +189,9 @@ alert-vault:
 alert-minio:
   says: MinIOHealingActive after 30 minutes
   shows: >-
-    sites."site-a".objects[?manifest.kind=='ServiceMonitor' && manifest.metadata.name=='minio'] &&
+    sites."site-a".objects[?manifest.kind=='PodMonitor' && manifest.metadata.name=='minio'] &&
     (sites.*.objects[] | [?manifest.kind=='PrometheusRule'].manifest.spec.groups[].rules[] | [?alert=='MinIOHealingActive' && "for"=='30m'])
-  from: [site-a: services.minio-measured, site-b: services.minio-measured]
+  from: [site-a: services.site-b-from-here, site-b: services.site-a-from-here]
 zerotier-ping:
   says: latency and state of the link
   shows: >-

@@ -49,7 +49,9 @@ traefik-private/traefik-private → longhorn/longhorn-ui 8000
 monitoring/monitoring-prometheus → cert-manager/cert-manager 9402
 monitoring/monitoring-prometheus → cert-manager/cert-manager-webhook 9402
 monitoring/monitoring-prometheus → cloudnative-pg/main 9187
-monitoring/monitoring-prometheus → longhorn/longhorn-manager 9500
+monitoring/monitoring-prometheus → metallb/metallb-controller 9120
+monitoring/monitoring-prometheus → monitoring/monitoring-scrape-proxy 9500
+monitoring/monitoring-scrape-proxy → longhorn/longhorn-manager 9500
 monitoring/monitoring-prometheus → traefik-public/traefik-public 9100
 monitoring/monitoring-prometheus → kube-system/coredns 9153
 monitoring/monitoring-prometheus → monitoring/monitoring-grafana 3000
@@ -75,6 +77,8 @@ first → vault/vault 8201
 traefik-private/traefik-private → monitoring/monitoring-grafana 3000
 traefik-public/traefik-public → longhorn/longhorn-ui 8000
 monitoring/monitoring-grafana → longhorn/longhorn-manager 9500
+monitoring/monitoring-prometheus → longhorn/longhorn-manager 9500
+monitoring/monitoring-grafana → metallb/metallb-controller 9120
 photos/photos → cloudnative-pg/main 5432
 photos/photos → cloudnative-pg/main 8000
 photos/photos → monitoring/monitoring-grafana 3000

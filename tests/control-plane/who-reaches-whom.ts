@@ -8,6 +8,7 @@ export type Allowed = readonly ("everybody" | "nodes" | (string & {}))[];
 const everywhere: Readonly<Record<string, Allowed>> = {
   // https://metallb.io/installation: its webhook
   "metallb/metallb-controller 9443": ["nodes"],
+  "metallb/metallb-controller 9120": ["monitoring/monitoring-prometheus"],
   // https://cert-manager.io/docs/concepts/webhook, and measurements at 9402 of all three
   "cert-manager/cert-manager-webhook 10250": ["nodes"],
   "cert-manager/cert-manager-webhook 9402": ["monitoring"],
@@ -15,8 +16,8 @@ const everywhere: Readonly<Record<string, Allowed>> = {
   "cert-manager/cert-manager-cainjector 9402": ["monitoring"],
   // https://longhorn.io/docs/1.12.1/references/networking: the webhook, and volumes that nodes mount by NFS
   "longhorn/longhorn-manager 9502": ["nodes"],
-  // Its metrics, beside an API without a login: not for Grafana.
-  "longhorn/longhorn-manager 9500": ["monitoring/monitoring-prometheus"],
+  // Its metrics, beside an API without a login: not even for Prometheus itself.
+  "longhorn/longhorn-manager 9500": ["monitoring/monitoring-scrape-proxy"],
   "longhorn/share-manager 2049": ["nodes"],
   // https://cloudnative-pg.io/documentation/1.30/networking: the webhook; `kubectl cnpg status` by way of the API server
   "cloudnative-pg/cloudnative-pg 9443": ["nodes"],

@@ -119,6 +119,8 @@ export interface MonitorFacts {
   readonly namespaces: readonly string[];
   readonly selector: Json;
   readonly ports: readonly string[];
+  /** The URL of the HTTP proxy that Prometheus asks through. Absent: it connects itself. */
+  readonly proxy?: string;
 }
 
 /** The facts of objects; those without a namespace of their own are in the release's. */
@@ -245,7 +247,9 @@ function monitorFacts(object: KubernetesObject, namespace: string): MonitorFacts
   const names = mapAt(object, "spec", "namespaceSelector")["matchNames"];
   const any = mapAt(object, "spec", "namespaceSelector")["any"] === true;
   const field = object.kind === "ServiceMonitor" ? "endpoints" : "podMetricsEndpoints";
+  const proxy = textAt(listAt(object, "spec", field)[0], "proxyUrl");
   return {
+    ...(proxy === undefined ? {} : { proxy }),
     kind: object.kind,
     name: object.metadata.name,
     namespace,

@@ -4,6 +4,8 @@ import type { K3sSettings } from "../settings/schema.ts";
 type KubeVip = Extract<K3sSettings["api"], { kind: "kube-vip" }>;
 
 const name = "kube-vip";
+/** Whoever holds it has the address. */
+export const leaseName = "plndr-cp-lock";
 /** Where a server says on which of its interfaces the address is to be. */
 const hostFolder = "/var/lib/isthmus/kube-vip";
 const metadata = { name, namespace: "kube-system", labels: { "app.kubernetes.io/name": name } };
@@ -98,7 +100,7 @@ function container(api: KubeVip): unknown {
     cp_namespace: "kube-system",
     svc_enable: "false",
     vip_leaderelection: "true",
-    vip_leasename: "plndr-cp-lock",
+    vip_leasename: leaseName,
     vip_leaseduration: "5",
     vip_renewdeadline: "3",
     vip_retryperiod: "1",

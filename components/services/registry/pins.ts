@@ -14,4 +14,6 @@ export const charts = {
 export const images = {
   // renovate: datasource=docker depName=docker.io/goharbor/trivy-adapter-photon
   trivyAdapter: "docker.io/goharbor/trivy-adapter-photon:v2.15.1",
+  // renovate: datasource=docker depName=docker.io/goharbor/nginx-photon
+  nginx: "docker.io/goharbor/nginx-photon:v2.15.1",
 } as const;

@@ -135,7 +135,17 @@ function byPrometheus({ release, facts }: Owned, site: RenderedSite, around: Aro
     (at: string) =>
     (called: Called): Call => ({ release, at, who: "Prometheus", callers, called });
   return [
-    ...facts.monitors.flatMap((monitor) => monitored(monitor, around).map(call(`${monitor.kind} ${monitor.name}`))),
+    ...facts.monitors.flatMap((monitor) => {
+      const by = call(`${monitor.kind} ${monitor.name}`);
+      const calls = monitored(monitor, around).map(by);
+      if (monitor.proxy === undefined) return calls;
+      const { hostname, port } = new URL(monitor.proxy);
+      const [name = "", namespace = ""] = hostname.split(".");
+      const proxies = behind({ name, namespace }, around, [port]);
+      // A proxy that is not there is let in nowhere.
+      const callers = proxies.length === 0 ? [podOf(namespace)] : proxies.map((pod) => ({ pod }));
+      return [...proxies.map(by), ...calls.map((one) => ({ ...one, who: "Prometheus' proxy", callers }))];
+    }),
     ...facts.pods.flatMap((pods) =>
       (pods.measuredAt ?? []).map((port) => call(`${pods.controller} ${pods.name}`)(portOf(pods, port, "TCP"))),
     ),

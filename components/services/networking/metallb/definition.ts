@@ -15,6 +15,7 @@ import { announcedPool, metallbSchema, unheardPools, unknownPools, type MetallbA
 import { charts } from "../pins.ts";
 import { defineRule } from "../rules.ts";
 import { chartNotes } from "./chart-notes.ts";
+import { alerts, dashboard, metricsKey, metricsKeyName, metricsPort, metricsSecret, scrape } from "./metrics.ts";
 
 const addressMissingRule = defineRule({
   id: "address-missing",
@@ -43,9 +44,16 @@ export const metallb = defineService<MetallbArgs>({
   }),
   footprint,
   privileges: ({ instance, namespace }) => ({ permissions: permissions(instance, namespace), hostAccess }),
+  generates: (context) => [metricsKey(context)],
+  alerts: () => alerts,
+  scrape,
+  dashboard,
   chartNotes,
   charts: (context) => [release(context)],
-  objects: (context) => Object.values(context.site.pools).flatMap((pool) => announcedPool(pool, context)),
+  objects: (context) => [
+    metricsSecret(context),
+    ...Object.values(context.site.pools).flatMap((pool) => announcedPool(pool, context)),
+  ],
 });
 
 function check({ args, site, from, claimed }: Context): Finding[] {
@@ -92,7 +100,10 @@ function footprint({ instance, site }: Context): Footprint {
     writes: { kind: "any" },
     runsOn: { required: [], preferred: [], tolerations: [], spread: [] },
     reaches: [],
-    admits: [{ port: 9443, from: ["apiServer"] }],
+    admits: [
+      { port: 9443, from: ["apiServer"] },
+      { port: metricsPort, from: ["metrics"], labelled: { "app.kubernetes.io/name": "prometheus" } },
+    ],
   };
   const speaker: Workload = {
     ...common,
@@ -178,11 +189,13 @@ function podLabels(instance: string, component: string): Record<string, string> 
 }
 
 function release({ instance, namespace }: Context): ReleasePlan {
+  const key = metricsKeyName({ instance });
   return {
     name: instance,
     namespace,
     chart: charts.metallb,
     timeout: "10m",
+    after: ["object/metrics-key"],
     webhook: {
       // https://github.com/metallb/metallb/blob/v0.16.1/internal/config/config.go (ParseCIDR)
       refused: {
@@ -195,6 +208,7 @@ function release({ instance, namespace }: Context): ReleasePlan {
     },
     values: {
       crds: { enabled: true, validationFailurePolicy: "Fail" },
+      tls: { controllerMetricsTLSSecret: key, speakerMetricsTLSSecret: key },
       // BGP is not used; the chart would run FRR on every node for nothing.
       frrk8s: { enabled: false },
       speaker: {

@@ -28,11 +28,12 @@ interface Monitored extends Pick<Claim, "from"> {
   readonly namespace: string;
   readonly pods: Readonly<Record<string, string>>;
   readonly endpoints: readonly object[];
+  readonly scrapeClass?: string;
 }
 
 export const podMonitor = (
   context: MonitoringContext,
-  { name, from, namespace, pods, endpoints }: Monitored,
+  { name, from, namespace, pods, endpoints, ...more }: Monitored,
 ): ObjectPlan => ({
   id: `monitor-${name}`,
   from,
@@ -45,6 +46,7 @@ export const podMonitor = (
       namespaceSelector: { matchNames: [namespace] },
       selector: { matchLabels: pods },
       podMetricsEndpoints: endpoints,
+      ...more,
     },
   },
 });

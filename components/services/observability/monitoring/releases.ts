@@ -5,6 +5,7 @@ import { historyNames, ports } from "./history/names.ts";
 import { sidecarService, sidecarSpec } from "./history/sidecar.ts";
 import { people } from "./receivers.ts";
 import { grafanaUrl, monitoringNames, urlsOfAlerts, type MonitoringContext } from "./schema.ts";
+import { scrapeClasses } from "./scrapes.ts";
 import { linksFromLogs, linksFromTraces } from "./trace-links.ts";
 import { configReloader, grafanaSidecar, stackPlaces, webhookJob } from "./workloads.ts";
 import { charts } from "../pins.ts";
@@ -71,6 +72,7 @@ function prometheusSpec(context: MonitoringContext): Values {
     podAntiAffinity: "",
     storageSpec: { volumeClaimTemplate: { spec: { accessModes: ["ReadWriteOnce"] } } },
     ...sidecarSpec(context),
+    ...scrapeClasses(context),
   };
 }
 

@@ -13,6 +13,7 @@ import { volumeFacts } from "../volume-facts.ts";
 import { sidecar } from "./history/sidecar.ts";
 import { historyWorkloads } from "./history/workloads.ts";
 import { monitoringNames, type MonitoringContext } from "./schema.ts";
+import { proxiedPorts, proxyLabels } from "./scrape-proxy.ts";
 
 /** The operator gives it to Prometheus and Alertmanager, which read changed settings when it tells them. */
 export const configReloader = { requests: { memory: "32Mi", cpu: "10m" }, limits: { memory: "64Mi" } } as const;
@@ -41,6 +42,7 @@ export function monitoringWorkloads(context: MonitoringContext): Workload[] {
     kubeStateMetrics(context),
     nodeExporter(context),
     ...(args.federation === undefined ? [] : [federation(context)]),
+    ...(proxiedPorts(context).size === 0 ? [] : [scrapeProxy(context)]),
     ...historyWorkloads(context),
   ];
 }
@@ -223,6 +225,17 @@ function federation({ instance, args, site }: MonitoringContext): Workload {
     reaches: [{ to: `${instance}/prometheus`, port: 9090, protocol: "TCP", tls: false, address: "shared" }],
   };
 }
+
+const scrapeProxy = (context: MonitoringContext): Workload => ({
+  ...common,
+  name: "scrape-proxy",
+  controller: "Deployment",
+  members: { perSite: { [context.site.name]: 1 } },
+  selector: proxyLabels(context),
+  requests: { memory: "16Mi", cpu: "5m" },
+  limits: { memory: "64Mi" },
+  writes: { kind: "nothing" },
+});
 
 /** Where aspects stand in kube-prometheus-stack's values. */
 export function stackPlaces(context: MonitoringContext): Readonly<Record<string, PodPlaces>> {

@@ -1,5 +1,5 @@
 import { entryAddresses, servingCertificate, type ObjectPlan } from "@isthmus/core";
-import { secretsOf, serversOf } from "./names.ts";
+import { claimed, secretsOf, serversOf } from "./names.ts";
 import type { Context } from "./schema.ts";
 
 /**
@@ -14,10 +14,9 @@ export const certificates = (context: Context): readonly ObjectPlan[] => [
   ...forReplicas(context),
 ];
 
-/** In a Secret of its own, so that nginx restarts when replication is turned on, and nothing else does. */
+/** What the gate shows them. */
 function forReplicas(context: Context): ObjectPlan[] {
   const {
-    instance,
     namespace,
     args: { replication },
   } = context;
@@ -25,7 +24,7 @@ function forReplicas(context: Context): ObjectPlan[] {
   const plan = servingCertificate(context, {
     id: "replication-certificate",
     name: secretsOf(context).replicationTls,
-    servers: [{ service: instance, namespace }],
+    servers: [{ service: claimed(context).replication, namespace }],
     dnsNames: [replication.hostName],
     ipAddresses: entryAddresses(replication.reach),
   });

@@ -12,7 +12,7 @@ import { controller, places } from "./workloads.ts";
 /** What the chart calls external is what it does not run itself: all that is kept is at other services. */
 export function harborRelease(context: Context): ReleasePlan {
   const { instance, namespace, args } = context;
-  const { keys, tls, tokens, authorities, replicationTls } = secretsOf(context);
+  const { keys, tls, tokens, authorities } = secretsOf(context);
   const environment = environmentFrom(context);
   const secretName = tls;
   // Of several one stays where nodes are drained.
@@ -32,7 +32,7 @@ export function harborRelease(context: Context): ReleasePlan {
       expose: {
         type: "clusterIP",
         clusterIP: { name: instance },
-        tls: { enabled: true, certSource: "secret", secret: { secretName: args.replication ? replicationTls : tls } },
+        tls: { enabled: true, certSource: "secret", secret: { secretName } },
       },
       internalTLS: {
         enabled: true,

@@ -17,6 +17,7 @@ import {
   type Reference,
   type SiteExports,
 } from "@isthmus/core";
+import { gateObjects } from "./gate.ts";
 import { claimed, secretsOf } from "./names.ts";
 import { loginOf, passwordName, passwordOf, replicator } from "./robots.ts";
 import { sourceSite, type Args, type Context } from "./schema.ts";
@@ -71,17 +72,17 @@ export function checkSource({ args: { follows }, site, from }: Context): Finding
 export const replicationObjects = (context: Context): ObjectPlan[] => [...entrance(context), ...sourceSecret(context)];
 
 function entrance(context: Context): ObjectPlan[] {
-  const { instance, namespace, args, needs, from } = context;
+  const { namespace, args, needs, from } = context;
   if (args.replication === undefined) return [];
   const name = claimed(context).replication;
   const { type, annotations, ...entry } = entryService(args.replication.reach, name, needs);
   const spec = {
     type,
-    selector: labelsOf(context, "nginx"),
+    selector: labelsOf(context, "gate"),
     ports: [{ name: "https", port: 443, targetPort: 8443, ...entry }],
   };
   const manifest = { apiVersion: "v1", kind: "Service", metadata: { name, namespace, annotations }, spec };
-  return [{ id: "replication", after: [`release/${instance}`], from, manifest }];
+  return [...gateObjects(context), { id: "replication", after: ["object/gate"], from, manifest }];
 }
 
 /** The requests that create and update the endpoint. It exists once the other site is linked. */

@@ -76,8 +76,9 @@ export function workloads(context: Context): Workload[] {
       ...server("nginx", args.members),
       requests: { memory: "32Mi", cpu: "10m" },
       limits: { memory: "128Mi" },
-      admits: [{ port: 8443, from: [args.replication === undefined ? `ingress/${args.exposure}` : "anybody"] }],
+      admits: [{ port: 8443, from: [`ingress/${args.exposure}`] }],
     },
+    ...(args.replication === undefined ? [] : [{ ...server("gate", 1), ...nothing, ...gate }]),
     {
       ...server("portal", args.members),
       ...nothing,
@@ -107,6 +108,13 @@ export function workloads(context: Context): Workload[] {
       : []),
   ];
 }
+
+/** Other sites come by the nodes' own ports; it asks everybody for a password. */
+const gate = {
+  requests: { memory: "16Mi", cpu: "10m" },
+  limits: { memory: "64Mi" },
+  admits: [{ port: 8443, from: ["anybody"] }],
+} as const;
 
 const trivy = { requests: { memory: "512Mi", cpu: "50m" }, limits: { memory: "2Gi" } } as const;
 

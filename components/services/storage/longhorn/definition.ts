@@ -40,7 +40,7 @@ export const longhorn = defineService<LonghornArgs>({
   grants: (context) => ({ volumes: (claim) => granted(context, claim, offerOf(context)) }),
   alerts: () => alerts,
   dashboard,
-  scrape: () => ({ pods: { app: "longhorn-manager" }, port: 9500, path: "/metrics" }),
+  scrape: () => ({ pods: { app: "longhorn-manager" }, port: 9500, path: "/metrics", throughProxy: true }),
   footprint,
   privileges: ({ namespace }) => ({ permissions: longhornPermissions(namespace), hostAccess: longhornHostAccess }),
   chartNotes,

@@ -1,7 +1,7 @@
 import { opaqueSecret, whenLinked, type BackupStoreOffer, type ObjectPlan } from "@isthmus/core";
 import { classObjects, idOf } from "./class-objects.ts";
 import { classesOf } from "./classes.ts";
-import { defaultRequest, type BackupGroup, type Context } from "./schema.ts";
+import { backupJob, defaultRequest, type BackupGroup, type Context } from "./schema.ts";
 
 const backupTarget = "offsite";
 const credentials = "longhorn-backup-credentials";
@@ -82,9 +82,9 @@ function dailyBackup(context: Context, store: BackupStoreOffer): ObjectPlan {
     manifest: {
       apiVersion: "longhorn.io/v1beta2",
       kind: "RecurringJob",
-      metadata: { name: "daily-backup", namespace },
+      metadata: { name: backupJob, namespace },
       spec: {
-        name: "daily-backup",
+        name: backupJob,
         task: "backup",
         cron: `${minute} ${hour} * * *`,
         retain: args.backups.keep,

@@ -107,3 +107,6 @@ export function apartByHost(
 
 /** What pods get that the chart gives no place for: the namespace's LimitRange requests it for them. */
 export const defaultRequest = { memory: "64Mi", cpu: "20m" } as const;
+
+/** The name of the RecurringJob that backs volumes up. */
+export const backupJob = "daily-backup";

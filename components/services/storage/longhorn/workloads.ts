@@ -1,4 +1,5 @@
 import {
+  scrapeProxyLabels,
   together,
   toMillicores,
   without,
@@ -41,8 +42,8 @@ export function longhornWorkloads(context: Context): Workload[] {
       limits: managerContainer.limits,
       admits: [
         { port: 9502, from: ["apiServer"] },
-        // Its API is at the same port, without a login: Grafana, which sends requests for its users, must not reach it.
-        { port: 9500, from: ["metrics"], labelled: { "app.kubernetes.io/name": "prometheus" } },
+        // Its API is at the same port, without a login.
+        { port: 9500, from: ["metrics"], labelled: scrapeProxyLabels },
       ],
     },
     {
