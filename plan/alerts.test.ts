@@ -110,6 +110,16 @@ const cases: Readonly<Record<string, Readonly<Record<string, Case>>>> = {
       },
     },
   },
+  "system-upgrade-controller": {
+    UpgradeStuck: {
+      ...inTheSecondHour,
+      labels: { job_name: "apply-k3s-servers-on-a" },
+      series: {
+        'kube_job_status_active{namespace="system-upgrade-controller",job_name="apply-k3s-servers-on-a"}': "1x130",
+        'kube_job_status_active{namespace="system-upgrade-controller",job_name="apply-k3s-servers-on-b"}': "1x9 0x120",
+      },
+    },
+  },
   "cloudnative-pg": {
     WalArchiveFailing: {
       ...inTheSecondHour,
@@ -183,6 +193,7 @@ const cases: Readonly<Record<string, Readonly<Record<string, Case>>>> = {
       },
     },
   },
+  valkey: { CacheDown: { ...inTheSecondHour, labels: {}, series: { redis_up: "1x60 0x70" } } },
   alloy: { LogsDropped: { ...inTheSecondHour, labels: {}, series: { loki_write_dropped_entries_total: grows } } },
   loki: {
     LogsDiscarded: { ...inTheSecondHour, labels: {}, series: { loki_discarded_samples_total: grows } },

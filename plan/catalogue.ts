@@ -5,11 +5,13 @@ import {
   homeAssistant,
   immich,
   laravel,
+  litmus,
   nginxProxyManager,
   nvidiaDevicePlugin,
   own,
   pihole,
   reloader,
+  systemUpgradeController,
 } from "@isthmus/apps";
 import type { Service } from "@isthmus/core";
 import { cloudnativePg, mariadb, minio, offsite, valkey } from "@isthmus/data";
@@ -79,6 +81,8 @@ export const catalogue: readonly Service[] = [
   smartctlExporter,
   upsExporter,
   reloader,
+  systemUpgradeController,
+  litmus,
   harbor,
   nvidiaDevicePlugin,
   argoCd,

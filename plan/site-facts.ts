@@ -37,6 +37,7 @@ export function siteFacts(site: SiteModel, model: Model): SiteFacts {
       cni: cniOf(site.kubernetes.flannel),
       localStorage: !site.kubernetes.disable.includes("local-storage"),
       snapshots: snapshotFacts(site.kubernetes.snapshots),
+      ...(site.kubernetes.upgrade.drain && { drainSeconds: site.kubernetes.upgrade.drainSeconds }),
     },
     peers: model.sites
       .filter(({ name }) => name !== site.name)

@@ -67,6 +67,7 @@ export { amountsOf, mebibytes } from "./written-amounts.ts";
 export { runsOnOf, volumesMountedBy } from "./written-places.ts";
 export * from "./yaml.ts";
 export { nginxProxy } from "./nginx-proxy.ts";
+export { accountObjects, allow, type RbacRule } from "./rbac.ts";
 export { plainServer } from "./plain-server.ts";
 export { singlePod } from "./single-pod.ts";
 export * from "./scrape.ts";

@@ -3,7 +3,7 @@ import { hashOf } from "./data-hash.ts";
 import type { ObjectPlan, Values } from "./plan.ts";
 import type { ServiceContext } from "./service.ts";
 
-/** A program that needs no chart: one unprivileged container without access to the API server. */
+/** A program that needs no chart: one unprivileged container that reaches the API server only if it has an account. */
 export interface PlainServer {
   /** Its name in the footprint. */
   readonly workload: string;
@@ -11,6 +11,8 @@ export interface PlainServer {
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations?: Values;
+  /** Its ServiceAccount. Default: it gets no token. */
+  readonly account?: string;
   /** The numeric user that it runs as. */
   readonly user: number;
   /** Without name, resources and security context. */
@@ -63,7 +65,7 @@ export function plainServer(
   ];
 }
 
-function podOf({ workload, name, user, container, config, secrets = {}, scratch }: PlainServer): Values {
+function podOf({ workload, name, account, user, container, config, secrets = {}, scratch }: PlainServer): Values {
   const mounted = [
     ...(config === undefined ? [] : [{ mountPath: "/config", volume: { name: "config", configMap: { name } } }]),
     ...Object.entries(secrets).map(([folder, secretName]) => ({
@@ -76,7 +78,7 @@ function podOf({ workload, name, user, container, config, secrets = {}, scratch 
   ];
   const volumeMounts = mounted.map(({ mountPath, volume }) => ({ name: volume.name, mountPath }));
   return {
-    automountServiceAccountToken: false,
+    ...(account === undefined ? { automountServiceAccountToken: false } : { serviceAccountName: account }),
     enableServiceLinks: false,
     securityContext: {
       seccompProfile: { type: "RuntimeDefault" },

@@ -152,6 +152,8 @@ export interface SiteFacts {
     /** Whether k3s brings its own StorageClass `local-path`, and makes it the default one. */
     readonly localStorage: boolean;
     readonly snapshots: SnapshotFacts;
+    /** How long pods may take to leave a node before it is upgraded. Absent: they stay. */
+    readonly drainSeconds?: number | undefined;
   };
   readonly peers: readonly PeerFacts[];
   /** What its services want a person to be told of. */

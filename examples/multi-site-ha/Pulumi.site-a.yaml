@@ -193,6 +193,17 @@ config:
         projects: { apps: { quota: 100Gi } }
         robots: { ci: { projects: [apps], push: true }, nodes: {} }
         replication: { reach: { network: overlay, port: 30050 }, hostName: images.site-a.home.arpa }
+
+      litmus:
+        experiments:
+          vault-pod: { fault: pod, workloads: [vault/statefulset/vault] }
+          one-node: { fault: node, node: k3s-a-agent-1 }
+          slow-link: { fault: link, site: site-b, workloads: [monitoring/statefulset/prometheus-monitoring-prometheus] }
+          site-b-gone:
+            fault: site
+            site: site-b
+            lasts: 10m
+            workloads: [monitoring/statefulset/prometheus-monitoring-prometheus]
     promises:
       kubernetes: [node, host, link]
       vault: [node, link]

@@ -45,7 +45,7 @@ export function installParameters(cluster: ClusterPlan, { node, files }: NodePla
     DRAIN: settings.upgrade.drain,
     DRAIN_SECONDS: settings.upgrade.drainSeconds,
     DISKS: mountPaths(node),
-    ...sourceParameters(settings),
+    ...sourceParameters(cluster),
     ...fileParameters([...files, registrationFile(node, live.machine)]),
   };
 }
@@ -66,7 +66,7 @@ export const installSecrets = {
   agent: ["AGENT_TOKEN", "REGISTRIES"],
 } as const;
 
-function sourceParameters(settings: K3sSettings): Parameters {
+function sourceParameters({ settings, upgradedBy }: ClusterPlan): Parameters {
   const { version, source } = settings;
   const mirror = source.folder === undefined ? source.url?.replace(/\/$/, "") : undefined;
   const base =
@@ -74,6 +74,7 @@ function sourceParameters(settings: K3sSettings): Parameters {
   const { installer, architectures } = checksumsOf(settings);
   return {
     VERSION: version,
+    ...(upgradedBy && { UPGRADED_BY: upgradedBy }),
     SOURCE: base,
     INSTALLER: source.folder === undefined && mirror === undefined ? installerUrl(version) : `${base}/install.sh`,
     INSTALLER_SHA256: installer,
@@ -126,13 +127,14 @@ export interface LookedFor {
 
 /** What `preflight.sh` is told. */
 export function preflightParameters(
-  { settings, apiAddress }: ClusterPlan,
+  cluster: ClusterPlan,
   node: K3sNode,
   { peers, programs = [] }: LookedFor,
 ): Parameters {
+  const { settings, apiAddress } = cluster;
   const { api, source } = settings;
   return {
-    ...sourceParameters(settings),
+    ...sourceParameters(cluster),
     NODE: node.name,
     ROLE: node.role,
     ...adoptionParameters(settings, node),

@@ -17,6 +17,8 @@ export interface ClusterFacts {
   readonly settings: K3sSettings;
   /** Lines for the nodes' hosts files: what k3s has to find without a name server. Default: none. */
   readonly names?: string;
+  /** `controller`: system-upgrade-controller replaces the k3s of nodes that run. Default: our scripts do. */
+  readonly upgradedBy?: "controller" | undefined;
 }
 
 export interface NodePlan {
@@ -25,7 +27,7 @@ export interface NodePlan {
   readonly files: readonly HostFile[];
 }
 
-export interface ClusterPlan {
+export interface ClusterPlan extends Pick<ClusterFacts, "upgradedBy"> {
   readonly name: string;
   readonly settings: K3sSettings;
   /** Says which cluster this is, at a time when its kubeconfig is not known: it never changes in a cluster's life. */
@@ -36,12 +38,13 @@ export interface ClusterPlan {
 }
 
 /** What is done to which node in which order. */
-export function planCluster({ name, nodes, settings, names }: ClusterFacts): ClusterPlan {
+export function planCluster({ name, nodes, settings, names, upgradedBy }: ClusterFacts): ClusterPlan {
   const { servers, lanes } = joinOrder(nodes, settings.agentLanes);
   const planned = (node: K3sNode): NodePlan => ({ node: toldOf(node), files: nodeFiles(node, settings, names) });
   return {
     name,
     settings,
+    ...(upgradedBy && { upgradedBy }),
     clusterIdentifier: clusterIdentifier(name, settings),
     apiAddress: settings.api.address,
     order: { servers: servers.map(planned), lanes: lanes.map((lane) => lane.map(planned)) },

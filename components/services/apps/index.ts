@@ -14,3 +14,5 @@ export { own } from "./own/definition.ts";
 export { pihole } from "./pihole/definition.ts";
 export { reloader } from "./reloader/definition.ts";
 export { rules } from "./rules.ts";
+export { litmus } from "./litmus/definition.ts";
+export { systemUpgradeController } from "./system-upgrade-controller/definition.ts";

@@ -15,6 +15,12 @@ export const charts = {
     version: "2.2.16",
     repository: "https://stakater.github.io/stakater-charts",
   },
+  // renovate: datasource=helm depName=litmus-core registryUrl=https://litmuschaos.github.io/litmus-helm
+  litmus: {
+    name: "litmus-core",
+    version: "3.29.0",
+    repository: "https://litmuschaos.github.io/litmus-helm",
+  },
 } as const satisfies Readonly<Record<string, ChartPin>>;
 
 /** Images of backup jobs and apps. Those of databases are the same as their servers', since pg_dump refuses a server newer than itself. */
@@ -39,6 +45,10 @@ export const images = {
   homeAssistant: "ghcr.io/home-assistant/home-assistant:2026.7.4",
   // renovate: datasource=docker depName=ghcr.io/immich-app/immich-server
   immich: "ghcr.io/immich-app/immich-server:v2.6.3",
+  // renovate: datasource=docker depName=docker.io/litmuschaos/go-runner
+  litmusExperiments: "docker.io/litmuschaos/go-runner:3.29.0",
+  // renovate: datasource=docker depName=docker.io/rancher/system-upgrade-controller
+  systemUpgradeController: "docker.io/rancher/system-upgrade-controller:v0.20.1",
   // renovate: datasource=docker depName=docker.io/jc21/nginx-proxy-manager
   nginxProxyManager: "docker.io/jc21/nginx-proxy-manager:2.15.1",
   // renovate: datasource=docker depName=docker.io/pihole/pihole

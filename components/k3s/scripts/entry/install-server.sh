@@ -140,6 +140,8 @@ put "$K3S_ETC/agent-token" 0600 "$AGENT_TOKEN"
 put_or_remove "$K3S_ETC/config.yaml.d/20-snapshots.yaml" "$SNAPSHOT_STORE"
 step 'find the cluster'
 choose_cluster
+# Before the Plans name the new version: a cluster that is restored from it is not upgraded again.
+if controller_upgrades; then keep_way_back; fi
 RESTART=''
 if restart_needed "$WANTED"; then
   RESTART=1

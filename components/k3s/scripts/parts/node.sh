@@ -6,6 +6,12 @@ installed_version() {
   if command -v k3s >/dev/null; then k3s --version | sed -n 's/^k3s version \(v[^ ]*\).*/\1/p'; fi
 }
 
+# What was last seen to work, or else what is installed. The controller does not keep our record.
+version_that_ran() { if [ -e "$RECORD/k3s.controller" ]; then installed_version; else cat "$RECORD/k3s.running" 2>/dev/null || installed_version; fi; }
+
+# The version that we answer for: one that is left to the controller is no reason for a restart.
+our_version() { if controller_upgrades; then cat "$RECORD/k3s.running"; else printf %s "$VERSION"; fi; }
+
 not_older() { printf '%s\n%s\n' "$1" "$2" | sort -VC; }
 
 check_version_step() {
@@ -13,7 +19,7 @@ check_version_step() {
   installed=$(installed_version)
   [ -n "$installed" ] && [ -d "$K3S_DATA/agent" ] || return 0
   # A run that ended before the restart may have put a newer one there.
-  ran=$(cat "$RECORD/k3s.running" 2>/dev/null || printf %s "$installed")
+  ran=$(version_that_ran)
   # What an agent keeps any k3s can read, and servers go before it. A restore brings back what an older version wrote.
   [ "$ROLE" = agent ] || [ -n "${ATTEMPT:-}${RESTORE:-}" ] || not_older "$installed" "$VERSION" ||
     fail "$installed runs here, and $VERSION is older" "k3s cannot go back: declare $installed or newer, or restore a snapshot"
@@ -92,7 +98,7 @@ put_or_remove() { if [ -n "$2" ]; then put "$1" 0600 "$2"; else rm -f "$1"; fi; 
 digest() {
   local index
   {
-    printf '%s\n' "$VERSION" "$ROLE" "$@" "$REGISTRIES"
+    printf '%s\n' "$(our_version)" "$ROLE" "$@" "$REGISTRIES"
     for index in "${!FILE_PATHS[@]}"; do
       [ "${FILE_RESTARTS[index]}" = false ] || printf '%s\n' "${FILE_PATHS[index]}" "${FILE_CONTENTS[index]}"
     done
@@ -197,18 +203,19 @@ live_server() {
 
 # Before a new version starts: nothing new comes here, and what is here moves away if the policy says so.
 make_way() {
+  if controller_upgrades; then return 0; fi
   [ -n "$RUNNING_VERSION" ] && [ "$RUNNING_VERSION" != "$VERSION" ] && [ -n "$(node_condition "$NODE" Ready)" ] || return 0
   cordon_and_drain
 }
 
-# What servers and agents begin with. The running version is what was last seen to work, or else what is installed.
+# What servers and agents begin with.
 begin() {
   mkdir -p "$RECORD"
   refuse_other_name
   step 'check the version'
   require_interface
   RUNNING_VERSION=''
-  if unit_active; then RUNNING_VERSION=$(cat "$RECORD/k3s.running" 2>/dev/null || installed_version); fi
+  if unit_active; then RUNNING_VERSION=$(version_that_ran); fi
   check_version_step
   step 'get k3s'
   stage_release
@@ -261,6 +268,7 @@ finish() {
   tighten_modes
   [ -z "$CORDONED" ] || uncordon "$NODE" true
   applied "$1"
-  put "$RECORD/k3s.running" 0600 "$VERSION"
+  put "$RECORD/k3s.running" 0600 "$(our_version)"
+  if [ "${UPGRADED_BY:-}" = controller ]; then put "$RECORD/k3s.controller" 0600 ''; else rm -f "$RECORD/k3s.controller"; fi
   put "$RECORD/k3s.joined" 0600 ''
 }

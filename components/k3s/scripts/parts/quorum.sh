@@ -29,6 +29,15 @@ refuse_restart() {
     "repair the unhealthy ones, then run again: $UNWELL"
 }
 
+# system-upgrade-controller takes no lease of ours, so its Plan is asked.
+refuse_during_upgrade() {
+  local busy
+  [ -e "$RECORD/k3s.controller" ] || return 0
+  busy=$(kube get plans.upgrade.cattle.io -A -o 'jsonpath={.items[?(@.metadata.name=="k3s-servers")].status.applying[*]}' 2>/dev/null || true)
+  [ -z "$busy" ] || fail "system-upgrade-controller is upgrading $busy, and no second server may restart meanwhile" \
+    'run again when it is done; if it is stuck: docs/guide/upgrades.md'
+}
+
 # A restart takes this server's vote for a while: the others must be a majority without it, and nobody may take another
 # one's at the same time (lease.sh).
 guard_quorum() {
@@ -43,6 +52,7 @@ guard_quorum() {
   done
   step 'check that a majority of voters stays'
   retry 60 api_ready || refuse_restart
+  refuse_during_upgrade
   take_lease "$NODE"
   # One that has just come back is well soon.
   retry 20 others_suffice || refuse_restart

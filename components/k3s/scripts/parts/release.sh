@@ -59,6 +59,11 @@ place() {
   on_disk "${1%/*}"
 }
 
+# Whether system-upgrade-controller replaces the k3s of this host, and we must not. A first installation and a restore stay ours.
+controller_upgrades() {
+  [ "${UPGRADED_BY:-}" = controller ] && [ -z "${ATTEMPT:-}${RESTORE:-}" ] && [ -e "$RECORD/k3s.running" ] && command -v k3s >/dev/null
+}
+
 # Gets all that will be installed. Nothing of k3s is changed before every checksum is right.
 stage_release() {
   local arch suffix='' index found=''
@@ -68,7 +73,7 @@ stage_release() {
   for index in "${!ARCHITECTURES[@]}"; do
     [ "${ARCHITECTURES[index]}" = "$arch" ] || continue
     found=1
-    stage "$SOURCE/k3s$suffix" "${BINARY_SHA256[index]}" /usr/local/bin/k3s
+    if controller_upgrades; then rm -f "$STAGE/k3s"; else stage "$SOURCE/k3s$suffix" "${BINARY_SHA256[index]}" /usr/local/bin/k3s; fi
   done
   [ -n "$found" ] || fail "no checksum is declared for $(uname -m), this host's architecture" 'add checksums for that architecture to the stack file'
   for index in "${!ARCHIVES[@]}"; do

@@ -1,4 +1,5 @@
 import { below, defineService, servingCertificate, together, type Workload } from "@isthmus/core";
+import { alerts } from "./alerts.ts";
 import { dashboard } from "./dashboard.ts";
 import { exporter, labelsOf, serverObjects, tlsName } from "./pods.ts";
 import { schema, type Args, type Context } from "./schema.ts";
@@ -15,6 +16,7 @@ export const valkey = defineService<Args>({
   grants: (context) => ({ cache: (claim) => grantUser(context, claim) }),
   generates: (context) => passwords(context).map((name) => ({ name, kind: "password", length: 32 })),
   footprint: (context) => ({ workloads: [server(context)], podSecurity: "restricted" }),
+  alerts: () => alerts,
   dashboard,
   charts: () => [],
   objects: (context) => [

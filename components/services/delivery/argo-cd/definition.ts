@@ -1,5 +1,6 @@
 import { below, defineService, fullName, type Claim, type ClaimContext } from "@isthmus/core";
 import { alerts } from "./alerts.ts";
+import { dashboard } from "./dashboard.ts";
 import { cacheSecret } from "./cache.ts";
 import { chartNotes } from "./chart-notes.ts";
 import { loginClaims, loginSecrets } from "./login.ts";
@@ -24,6 +25,7 @@ export const argoCd = defineService<Args>({
   footprint: (context) => ({ workloads: workloads(context), podSecurity: "restricted" }),
   privileges: argoCdPrivileges,
   alerts: () => alerts,
+  dashboard,
   chartNotes,
   charts: (context) => [argoCdRelease(context)],
   objects: (context) => [

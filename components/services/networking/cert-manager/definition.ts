@@ -26,6 +26,7 @@ import {
 } from "./issuers.ts";
 import { schema, type Args } from "./schema.ts";
 import { alerts } from "./alerts.ts";
+import { dashboard } from "./dashboard.ts";
 import { chartNotes } from "./chart-notes.ts";
 
 const publicZonePrivateRule = defineRule({
@@ -64,6 +65,7 @@ export const certManager = defineService<Args>({
     { name: caName(instance), kind: "certificateAuthority", commonName: `Isthmus ${site.name} internal CA` },
   ],
   alerts: () => alerts,
+  dashboard,
   chartNotes,
   charts: (context) => [release(context)],
   objects: (context) => [

@@ -1,6 +1,7 @@
 import { defineService, type Footprint } from "@isthmus/core";
 import { isPrivateZone, statedServer } from "../zones/schema.ts";
 import { alerts } from "./alerts.ts";
+import { dashboard } from "./dashboard.ts";
 import { port, release } from "./release.ts";
 import { schema, type Args, type Context } from "./schema.ts";
 import { keys } from "./server.ts";
@@ -35,6 +36,7 @@ export const externalDns = defineService<Args>({
     ],
   }),
   alerts: () => alerts,
+  dashboard,
   charts: (context) => [release(context)],
   objects: (context) => [keys(context)],
 });

@@ -1,5 +1,6 @@
 import { defineService, fullName, taintsOf, type ServiceContext, type Workload } from "@isthmus/core";
 import { alerts } from "./alerts.ts";
+import { dashboard } from "./dashboard.ts";
 import { chartNotes } from "./chart-notes.ts";
 import { alloyRelease, port } from "./release.ts";
 import { schema, type Args } from "./schema.ts";
@@ -30,6 +31,7 @@ export const alloy = defineService<Args>({
     ],
   }),
   alerts: () => alerts,
+  dashboard,
   chartNotes,
   charts: (context) => [alloyRelease(context)],
   objects: () => [],

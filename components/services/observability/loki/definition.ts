@@ -11,6 +11,7 @@ import {
 } from "@isthmus/core";
 import { volumeFacts } from "../volume-facts.ts";
 import { alerts } from "./alerts.ts";
+import { dashboard } from "./dashboard.ts";
 import { chartNotes } from "./chart-notes.ts";
 import { lokiRelease } from "./release.ts";
 import { bucketOf, port, schema, type Args, type Context } from "./schema.ts";
@@ -28,6 +29,7 @@ export const loki = defineService<Args>({
   }),
   footprint: (context) => ({ workloads: [server(context)], podSecurity: "restricted" }),
   alerts: () => alerts,
+  dashboard,
   chartNotes,
   charts: (context) => [lokiRelease(context)],
   objects: (context) => (context.args.store === "volume" ? [] : [bucketSecret(context)]),

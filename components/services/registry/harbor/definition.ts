@@ -1,5 +1,6 @@
 import { below, defineService, fullName, type Claim, type ClaimContext } from "@isthmus/core";
 import { alerts } from "./alerts.ts";
+import { dashboard } from "./dashboard.ts";
 import { certificates } from "./certificates.ts";
 import { authoritiesSecret, bucketSecret, connectionsSecret, databasesInCache } from "./connections.ts";
 import { generatedKeys, keysSecret } from "./keys.ts";
@@ -33,6 +34,7 @@ export const harbor = defineService<Args>({
   ],
   footprint: (context) => ({ workloads: workloads(context), podSecurity: "restricted" }),
   alerts: () => alerts,
+  dashboard,
   charts: (context) => [harborRelease(context)],
   objects: (context) => [
     keysSecret(context),

@@ -1,5 +1,6 @@
 import { defineService } from "@isthmus/core";
 import { alerts } from "./alerts.ts";
+import { dashboard } from "./dashboard.ts";
 import { conflicts } from "./conflicts.ts";
 import { permissions } from "./privileges.ts";
 import { readsFor, secretOf } from "./readers.ts";
@@ -22,6 +23,7 @@ export const externalSecrets = defineService<Args>({
   check: conflicts,
   grants: () => ({ syncedSecrets: (claim) => ({ secret: secretOf(claim) }) }),
   alerts: () => alerts,
+  dashboard,
   footprint: (context) => ({ workloads: workloads(context), podSecurity: "restricted" }),
   privileges: (context) => ({ permissions: permissions(context) }),
   charts: (context) => [externalSecretsRelease(context)],

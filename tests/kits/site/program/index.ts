@@ -16,6 +16,7 @@ export interface ClusterFile {
   readonly settings: K3sSettingsInput;
   readonly machines: Readonly<Record<string, Machine>>;
   readonly privateKey: string;
+  readonly upgradedBy?: "controller" | undefined;
   readonly tokens?: { readonly server: string; readonly agent: string };
   readonly snapshotKeys?: { readonly accessKey: string; readonly secretKey: string };
   /** Default: its nodes have none. */
@@ -47,7 +48,7 @@ export default async function program() {
   );
   const own = await readStack(getStack());
   const cluster = new K3sCluster(name, {
-    plan: planCluster({ name, nodes, settings }),
+    plan: planCluster({ name, nodes, settings, upgradedBy: file.upgradedBy }),
     machines,
     privateKey,
     after: firewall === undefined ? [] : [new Firewall("firewall", { plan: firewall, machines, privateKey }).complete],
