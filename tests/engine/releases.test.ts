@@ -13,7 +13,10 @@ import { TwoSites } from "../kits/fleets/two-sites.ts";
  * Passwords, keys, tokens, machines and providers that came after the first release, by the names of their resources, each with
  * what it is for. A former one that gets another name does not belong here: it needs an alias to its URN of before.
  */
-const newSince: Readonly<Record<string, string>> = {};
+const newSince: Readonly<Record<string, string>> = {
+  "site-a-generated-metallb-metrics": "the key by which Prometheus knows MetalLB",
+  "site-b-generated-metallb-metrics": "the same",
+};
 
 const guarded = (resources: readonly StateResource[]): readonly StateResource[] =>
   resources.filter((one) => isGuarded(one) && !isDefaultProvider(one));
