@@ -33,7 +33,10 @@ export function accountObjects({ namespace, from }: Owner, { name, cluster, name
   const granted = (kind: "Role" | "ClusterRole", rules: readonly RbacRule[], where?: string) => {
     const metadata = { name: `isthmus-${name}`, ...(where === undefined ? {} : { namespace: where }) };
     const common = { apiVersion: `${apiGroup}/v1`, metadata };
-    const bound = { roleRef: { apiGroup, kind, name: metadata.name }, subjects: [{ kind: "ServiceAccount", name, namespace }] };
+    const bound = {
+      roleRef: { apiGroup, kind, name: metadata.name },
+      subjects: [{ kind: "ServiceAccount", name, namespace }],
+    };
     const id = where === undefined ? name : `${name}-in-${where}`;
     return [
       { id: `role-${id}`, manifest: { ...common, kind, rules } },
@@ -45,5 +48,12 @@ export function accountObjects({ namespace, from }: Owner, { name, cluster, name
     ...Object.entries(namespaces).flatMap(([where, rules]) => granted("Role", rules, where)),
     { id: `account-${name}`, manifest: { apiVersion: "v1", kind: "ServiceAccount", metadata: { name, namespace } } },
   ];
-  return all.map((one, index) => ({ ...one, from, after: all.slice(0, index).slice(-1).map(({ id }) => `object/${id}`) }));
+  return all.map((one, index) => ({
+    ...one,
+    from,
+    after: all
+      .slice(0, index)
+      .slice(-1)
+      .map(({ id }) => `object/${id}`),
+  }));
 }

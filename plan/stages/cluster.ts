@@ -12,7 +12,13 @@ export function planSiteCluster(
   findings: readonly Finding[];
 } {
   const byController = services.some(({ service }) => service === systemUpgradeController);
-  const facts = { name, nodes, settings: kubernetes, names, upgradedBy: byController ? ("controller" as const) : undefined };
+  const facts = {
+    name,
+    nodes,
+    settings: kubernetes,
+    names,
+    upgradedBy: byController ? ("controller" as const) : undefined,
+  };
   const findings = clusterFindings(facts).map(({ about, ...finding }) => ({
     ...finding,
     at: below(from, "kubernetes", ...about.split(".")),

@@ -53,8 +53,27 @@ export const faultsInCallers: readonly PlantedFault[] = [
   [
     "pods that ask to be measured",
     "metallb",
-    pods("metallb-controller", (one) => ({ ...one, measuredAt: [9120] })),
-    /^callers-let-in metallb: Prometheus is turned away from port 9120 of the pods in metallb$/,
+    pods("metallb-controller", (one) => ({ ...one, measuredAt: [9121] })),
+    /^callers-let-in metallb: Prometheus is turned away from port 9121 of the pods in metallb$/,
+  ],
+  [
+    "a monitor that goes through the wrong proxy",
+    "monitoring",
+    (facts) => ({
+      ...facts,
+      monitors: [
+        {
+          kind: "PodMonitor",
+          name: "manager",
+          namespace: "monitoring",
+          namespaces: ["longhorn"],
+          selector: { matchLabels: { app: "longhorn-manager" } },
+          ports: ["9500"],
+          proxy: "http://monitoring-grafana.monitoring.svc:80",
+        },
+      ],
+    }),
+    /^callers-let-in monitoring: Prometheus' proxy is turned away from port 9500 of the pods in longhorn$/,
   ],
   [
     "a monitor of another namespace",

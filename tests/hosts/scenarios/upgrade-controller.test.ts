@@ -10,59 +10,63 @@ import { TestSite, versions } from "../../kits/site/test-site.ts";
 
 const units = { "server-1": "k3s", "agent-1": "k3s-agent" };
 
-(process.env["ISTHMUS_FULL"] === "1" ? describe : describe.skip)("upgrades that are left to the controller", function () {
-  this.timeout(600_000);
-  let site: TestSite;
+(process.env["ISTHMUS_FULL"] === "1" ? describe : describe.skip)(
+  "upgrades that are left to the controller",
+  function () {
+    this.timeout(600_000);
+    let site: TestSite;
 
-  before(async function () {
-    requireScenarios(this);
-    const known = await k3sVersions([versions.first, versions.next, versions.skipping]);
-    if (known.length < 3) this.skip();
-    site = await TestSite.create({ nodes: Object.keys(units), k3s: known });
-    site.file = { ...site.file, upgradedBy: "controller" };
-    await site.goesUp();
-  });
-  after(async () => {
-    await (site as TestSite | undefined)?.destroy();
-  });
+    before(async function () {
+      requireScenarios(this);
+      const known = await k3sVersions([versions.first, versions.next, versions.skipping]);
+      if (known.length < 3) this.skip();
+      site = await TestSite.create({ nodes: Object.keys(units), k3s: known });
+      site.file = { ...site.file, upgradedBy: "controller" };
+      await site.goesUp();
+    });
+    after(async () => {
+      await (site as TestSite | undefined)?.destroy();
+    });
 
-  const runs = async (name: string): Promise<string> => (await node(site, name)).status.nodeInfo.kubeletVersion;
+    const runs = async (name: string): Promise<string> => (await node(site, name)).status.nodeInfo.kubeletVersion;
 
-  async function restartsNothing(version: string): Promise<void> {
-    const before = await starts(site);
-    site.version(version);
-    await site.goesUp();
-    assert.deepEqual(await starts(site), before);
-  }
-
-  async function controllerUpgrades(version: string): Promise<void> {
-    for (const [name, unit] of Object.entries(units)) {
-      const replace = `install -m 755 "${site.file.settings.source?.folder ?? ""}/${version}/k3s" /usr/local/bin/k3s`;
-      await site.host(name).ok(`${replace} && systemctl restart ${unit}`);
-      await until(`${name} runs ${version}`, async () => (await runs(name).catch(() => "")) === version);
+    async function restartsNothing(version: string): Promise<void> {
+      const before = await starts(site);
+      site.version(version);
+      await site.goesUp();
+      assert.deepEqual(await starts(site), before);
     }
-  }
 
-  it("still refuses to skip a minor version", async () => {
-    site.version(versions.skipping);
-    assert.match(await site.refuses(), /skips a minor version/);
-  });
+    async function controllerUpgrades(version: string): Promise<void> {
+      for (const [name, unit] of Object.entries(units)) {
+        const replace = `install -m 755 "${site.file.settings.source?.folder ?? ""}/${version}/k3s" /usr/local/bin/k3s`;
+        await site.host(name).ok(`${replace} && systemctl restart ${unit}`);
+        await until(`${name} runs ${version}`, async () => (await runs(name).catch(() => "")) === version);
+      }
+    }
 
-  it("takes a snapshot for a new version, and replaces nothing", async () => {
-    await restartsNothing(versions.next);
-    for (const name of Object.keys(units)) assert.ok((await site.host(name).ok("k3s --version")).includes(versions.first));
-    assert.match(await site.host("server-1").ok("k3s etcd-snapshot ls"), /before-v1/);
-  });
+    it("still refuses to skip a minor version", async () => {
+      site.version(versions.skipping);
+      assert.match(await site.refuses(), /skips a minor version/);
+    });
 
-  it("takes what the controller installed as the version that runs", async () => {
-    await controllerUpgrades(versions.next);
-    await restartsNothing(versions.skipping);
-  });
+    it("takes a snapshot for a new version, and replaces nothing", async () => {
+      await restartsNothing(versions.next);
+      for (const name of Object.keys(units))
+        assert.ok((await site.host(name).ok("k3s --version")).includes(versions.first));
+      assert.match(await site.host("server-1").ok("k3s etcd-snapshot ls"), /before-v1/);
+    });
 
-  it("upgrades again by itself once the controller is removed", async () => {
-    site.file = { ...site.file, upgradedBy: undefined };
-    await site.goesUp();
-    await assertConverged(site);
-    assert.equal(await runs("agent-1"), versions.skipping);
-  });
-});
+    it("takes what the controller installed as the version that runs", async () => {
+      await controllerUpgrades(versions.next);
+      await restartsNothing(versions.skipping);
+    });
+
+    it("upgrades again by itself once the controller is removed", async () => {
+      site.file = { ...site.file, upgradedBy: undefined };
+      await site.goesUp();
+      await assertConverged(site);
+      assert.equal(await runs("agent-1"), versions.skipping);
+    });
+  },
+);

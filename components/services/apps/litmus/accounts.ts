@@ -49,7 +49,12 @@ export const privileges = ({ instance, namespace, args }: Context): Privileges =
     },
     ...Object.entries(args.experiments).flatMap(([name, { fault }]) => {
       const subject = accountOf({ instance }, name);
-      const drains = { subject, in: "cluster", may: ["write nodes"], why: "it cordons the one node that it drains" } as const;
+      const drains = {
+        subject,
+        in: "cluster",
+        may: ["write nodes"],
+        why: "it cordons the one node that it drains",
+      } as const;
       return [
         { subject, in: namespace, may: ["write workloads"], why: "its runner starts the experiment as a job" } as const,
         ...(fault === "node" ? [drains] : []),

@@ -14,7 +14,10 @@ const targetRule = defineRule({
 export const nodeBeside = ({ site }: Pick<Context, "site">, drained: string): string | undefined =>
   [...nodesOpenTo(site.topology), ...site.topology.nodes].find(({ name }) => name !== drained)?.name;
 
-function oneOf(names: readonly string[], { name, what, at }: { name: string; what: string; at: SourcePath }): Finding[] {
+function oneOf(
+  names: readonly string[],
+  { name, what, at }: { name: string; what: string; at: SourcePath },
+): Finding[] {
   if (names.includes(name)) return [];
   const fix = names.length === 0 ? "remove this experiment" : `name one of: ${names.join(", ")}`;
   return [{ rule: targetRule.id, at, problem: `${quote(name)} is not ${what}`, fix }];
@@ -22,7 +25,9 @@ function oneOf(names: readonly string[], { name, what, at }: { name: string; wha
 
 function checkOne({ site }: Context, one: Experiment, at: SourcePath): Finding[] {
   if (one.fault === "node") {
-    const names = site.topology.nodes.map(({ name }) => name).filter((name) => nodeBeside({ site }, name) !== undefined);
+    const names = site.topology.nodes
+      .map(({ name }) => name)
+      .filter((name) => nodeBeside({ site }, name) !== undefined);
     return oneOf(names, { name: one.node, what: "a node that can be drained from another one", at: below(at, "node") });
   }
   const namespaces = targetsOf(one).flatMap(({ namespace: name }, index) =>
@@ -31,7 +36,10 @@ function checkOne({ site }: Context, one: Experiment, at: SourcePath): Finding[]
   if (one.fault === "pod") return namespaces;
   // Without addresses, Litmus would cut the pods off from everything.
   const reached = site.peers.filter(({ nodes }) => nodes.length > 0).map(({ name }) => name);
-  return [...namespaces, ...oneOf(reached, { name: one.site, what: "a site that this one reaches", at: below(at, "site") })];
+  return [
+    ...namespaces,
+    ...oneOf(reached, { name: one.site, what: "a site that this one reaches", at: below(at, "site") }),
+  ];
 }
 
 export const check = (context: Context): Finding[] =>

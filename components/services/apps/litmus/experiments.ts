@@ -8,7 +8,12 @@ import { targetsOf, type Context, type Experiment } from "./schema.ts";
 
 const apiVersion = "litmuschaos.io/v1alpha1";
 
-const faults = { pod: "pod-delete", node: "node-drain", link: "pod-network-latency", site: "pod-network-loss" } as const;
+const faults = {
+  pod: "pod-delete",
+  node: "node-drain",
+  link: "pod-network-latency",
+  site: "pod-network-loss",
+} as const;
 
 const resources = { requests: { memory: "64Mi", cpu: "20m" }, limits: { memory: "256Mi" } };
 
@@ -56,7 +61,10 @@ function engine(context: Context, name: string, one: Experiment): ObjectPlan {
   const fault = faults[one.fault];
   const account = accountOf(context, name);
   const env = Object.entries(settingsOf(context, one)).map(([key, value]) => ({ name: key, value: String(value) }));
-  const where = one.fault === "node" && { nodeSelector: { "kubernetes.io/hostname": nodeBeside(context, one.node) }, tolerations: [{ operator: "Exists" }] };
+  const where = one.fault === "node" && {
+    nodeSelector: { "kubernetes.io/hostname": nodeBeside(context, one.node) },
+    tolerations: [{ operator: "Exists" }],
+  };
   const spec = {
     // A person sets `active`, and Litmus sets it back when the experiment is over.
     engineState: "stop",

@@ -8,15 +8,20 @@ const workloads = ["vault/statefulset/vault"];
 const pod = { fault: "pod", workloads };
 const gone = { fault: "site", site: "site-b", workloads };
 const withExperiments = (experiments: object) => contextOf(litmus, { args: { experiments } });
-const [first, second] = withExperiments({ pod }).site.topology.nodes.map(({ name }) => name);
-const all = () => withExperiments({ pod, gone, slow: { ...gone, fault: "link" }, drain: { fault: "node", node: first } });
-const engines = () => litmus.objects(all()).flatMap(({ manifest }) => (manifest.kind === "ChaosEngine" ? [manifest] : []));
+const [first] = withExperiments({ pod }).site.topology.nodes.map(({ name }) => name);
+const all = () =>
+  withExperiments({ pod, gone, slow: { ...gone, fault: "link" }, drain: { fault: "node", node: first } });
+const engines = () =>
+  litmus.objects(all()).flatMap(({ manifest }) => (manifest.kind === "ChaosEngine" ? [manifest] : []));
 
 describe("litmus", () => {
   itFits(litmus, { "with every fault": all });
 
   it("starts no experiment by itself", () => {
-    assert.deepEqual(engines().map((one) => getAt(one, "spec.engineState")), ["stop", "stop", "stop", "stop"]);
+    assert.deepEqual(
+      engines().map((one) => getAt(one, "spec.engineState")),
+      ["stop", "stop", "stop", "stop"],
+    );
   });
 
   it("cuts pods off from the other site's nodes only", () => {
@@ -26,7 +31,7 @@ describe("litmus", () => {
 
   it("drains a node from another one", () => {
     for (const pods of ["spec.components.runner", "spec.experiments.0.spec.components"])
-      assert.deepEqual(getAt(engines()[3], `${pods}.nodeSelector`), { "kubernetes.io/hostname": second });
+      assert.deepEqual(getAt(engines()[3], `${pods}.nodeSelector`), { "kubernetes.io/hostname": "k3s-a-agent-1" });
   });
 
   it("admits privileged pods only for faults of the network", () => {

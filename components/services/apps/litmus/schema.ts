@@ -5,7 +5,10 @@ const workloads = z
   .array(
     z
       .string()
-      .regex(/^[a-z0-9-]+\/(deployment|statefulset)\/[a-z0-9.-]+$/, "NAMESPACE/deployment/NAME or NAMESPACE/statefulset/NAME"),
+      .regex(
+        /^[a-z0-9-]+\/(deployment|statefulset)\/[a-z0-9.-]+$/,
+        "NAMESPACE/deployment/NAME or NAMESPACE/statefulset/NAME",
+      ),
   )
   .min(1)
   .describe("Whose pods it hits, such as [vault/statefulset/vault]. None may use its node's network.");

@@ -51,23 +51,25 @@ const workload = (context: Context): Workload => ({
   limits: { memory: "192Mi" },
 });
 
-const privileges = (context: Context): Privileges => ({
-  permissions: [
-    {
-      subject: context.instance,
-      in: "cluster",
-      may: ["write nodes", "write CustomResourceDefinitions"],
-      why: "it labels the nodes that it has upgraded, and fills in the CRD of its Plans",
-    },
-    {
-      subject: context.instance,
-      in: context.namespace,
-      may: ["write workloads", "read Secrets"],
-      why: "it starts a privileged job on each node, and watches Secrets that a Plan could name",
-    },
-    { subject: jobAccount(context), in: "cluster", may: ["write nodes"], why: "a job cordons and drains its node" },
-  ],
-});
+function privileges(context: Context): Privileges {
+  return {
+    permissions: [
+      {
+        subject: context.instance,
+        in: "cluster",
+        may: ["write nodes", "write CustomResourceDefinitions"],
+        why: "it labels the nodes that it has upgraded, and fills in the CRD of its Plans",
+      },
+      {
+        subject: context.instance,
+        in: context.namespace,
+        may: ["write workloads", "read Secrets"],
+        why: "it starts a privileged job on each node, and watches Secrets that a Plan could name",
+      },
+      { subject: jobAccount(context), in: "cluster", may: ["write nodes"], why: "a job cordons and drains its node" },
+    ],
+  };
+}
 
 /** Less than manifests/clusterrole.yaml of v0.20.1 grants: the jobs have an account of their own, and there is no leader election. */
 function accounts(context: Context): ObjectPlan[] {
@@ -86,7 +88,10 @@ function accounts(context: Context): ObjectPlan[] {
         { ...kinds("update"), resourceNames: [`plans.${group}`] },
       ],
       namespaces: {
-        [namespace]: [allow("create delete deletecollection patch update", "jobs", "batch"), allow("get list watch", "secrets")],
+        [namespace]: [
+          allow("create delete deletecollection patch update", "jobs", "batch"),
+          allow("get list watch", "secrets"),
+        ],
       },
     }),
     ...accountObjects(context, {

@@ -6,7 +6,11 @@ const days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday"
 export const schema = z.strictObject({
   window: z
     .strictObject({
-      days: z.array(z.enum(days)).min(1).default([...days]).describe("On which days, such as [sunday]. Default: all."),
+      days: z
+        .array(z.enum(days))
+        .min(1)
+        .default([...days])
+        .describe("On which days, such as [sunday]. Default: all."),
       from: shapes.timeOfDay.describe('When it opens, in UTC, such as "02:00".'),
       until: shapes.timeOfDay.describe("When it closes, in UTC. A node that is being upgraded then is finished."),
     })

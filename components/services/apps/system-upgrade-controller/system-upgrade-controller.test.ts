@@ -9,7 +9,9 @@ import { itFits } from "../../../../tests/kits/proofs/service-proof.ts";
 import { contextOf } from "../../../../tests/kits/proofs/site-facts.ts";
 import { systemUpgradeController } from "./definition.ts";
 
-const [home, cabin] = fleetOrRefuse(join(import.meta.dirname, "../../../../config/fixtures/valid/upgrades-and-chaos")).sites;
+const [home, cabin] = fleetOrRefuse(
+  join(import.meta.dirname, "../../../../config/fixtures/valid/upgrades-and-chaos"),
+).sites;
 const objects = home!.services.flatMap((service) => service.objects.map(({ manifest }) => manifest));
 
 interface Step {
@@ -19,12 +21,20 @@ interface Step {
 
 /** Runs the first step of a Plan with programs that only say how they were called; `fails`: a word that makes them fail. */
 function prepared(plan: string, { isUpgraded = false, fails = "nothing" } = {}) {
-  const { command, envs } = getAt(objects.find(({ metadata }) => metadata.name === plan), "spec.prepare") as Step;
+  const { command, envs } = getAt(
+    objects.find(({ metadata }) => metadata.name === plan),
+    "spec.prepare",
+  ) as Step;
   const folder = mkdtempSync(join(tmpdir(), "upgrade-"));
   const program = join(folder, "program");
   writeFileSync(program, `#!/bin/sh\necho "$1 $2"\n[ "$2" != ${fails} ]\n`, { mode: 0o755 });
   const files = { NEW_K3S: program, UPGRADE_SH: program, HOST_K3S: isUpgraded ? program : "/dev/null" };
-  const env = { ...process.env, ...files, ...Object.fromEntries(envs.map(({ name, value }) => [name, value])), SYSTEM_UPGRADE_NODE_NAME: "a" };
+  const env = {
+    ...process.env,
+    ...files,
+    ...Object.fromEntries(envs.map(({ name, value }) => [name, value])),
+    SYSTEM_UPGRADE_NODE_NAME: "a",
+  };
   const { stdout, status } = spawnSync(command[0], command.slice(1), { env, encoding: "utf8" });
   rmSync(folder, { recursive: true });
   return { status, calls: stdout.split("\n").filter(Boolean) };

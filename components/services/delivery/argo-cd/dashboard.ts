@@ -5,7 +5,15 @@ export const dashboard: Dashboard = {
   name: "argo-cd",
   title: "Argo CD",
   panels: [
-{ title: "Applications by sync status", unit: "short", lines: { "{{sync_status}}": "sum by (sync_status) (argocd_app_info)" } },
-{ title: "Applications by health", unit: "short", lines: { "{{health_status}}": "sum by (health_status) (argocd_app_info)" } },
-],
+    {
+      title: "Applications by sync status",
+      unit: "short",
+      lines: { "{{sync_status}}": "sum by (sync_status) (argocd_app_info)" },
+    },
+    {
+      title: "Applications by health",
+      unit: "short",
+      lines: { "{{health_status}}": "sum by (health_status) (argocd_app_info)" },
+    },
+  ],
 };

@@ -5,6 +5,10 @@ export const dashboard: Dashboard = {
   name: "cert-manager",
   title: "Certificates",
   panels: [
-{ title: "Time left", unit: "s", lines: { "{{name}}": "min by (name) (certmanager_certificate_expiration_timestamp_seconds) - time()" } },
-],
+    {
+      title: "Time left",
+      unit: "s",
+      lines: { "{{name}}": "min by (name) (certmanager_certificate_expiration_timestamp_seconds) - time()" },
+    },
+  ],
 };

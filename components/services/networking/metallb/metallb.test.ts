@@ -8,6 +8,7 @@ const spec = (args: unknown): Record<string, unknown> =>
 describe("metallb", () => {
   it("makes a pool and an announcement for each pool of the site", () => {
     assert.deepEqual(spec({}), {
+      "metrics-key": undefined,
       "pool-public": { addresses: ["10.0.20.200-10.0.20.209"], autoAssign: true, avoidBuggyIPs: false },
       "announcement-public": { ipAddressPools: ["public"] },
       "pool-private": { addresses: ["10.0.20.210-10.0.20.219"], autoAssign: true, avoidBuggyIPs: false },
@@ -64,8 +65,10 @@ describe("metallb", () => {
   });
 
   it("waits with pools for the release, whose webhook checks them", () => {
-    for (const { after } of metallb.objects(contextOf(metallb, { instance: "lb" })))
-      assert.ok(after?.includes("release/lb"));
+    const context = contextOf(metallb, { instance: "lb" });
+    const [key, ...pools] = metallb.objects(context);
+    for (const { after } of pools) assert.ok(after?.includes("release/lb"));
+    assert.deepEqual(metallb.charts(context)[0]?.after, [`object/${key?.id}`], "its pods mount the key");
   });
 
   it("names the pool that was meant", () => {

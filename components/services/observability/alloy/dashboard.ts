@@ -5,6 +5,12 @@ export const dashboard: Dashboard = {
   name: "alloy",
   title: "Alloy",
   panels: [
-{ title: "Lines dropped", unit: "ops", lines: { "{{pod}} {{reason}}": "sum by (pod, reason) (rate(loki_write_dropped_entries_total[$__rate_interval]))" } },
-],
+    {
+      title: "Lines dropped",
+      unit: "ops",
+      lines: {
+        "{{pod}} {{reason}}": "sum by (pod, reason) (rate(loki_write_dropped_entries_total[$__rate_interval]))",
+      },
+    },
+  ],
 };

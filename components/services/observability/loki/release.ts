@@ -33,7 +33,9 @@ export function lokiRelease(context: Context): ReleasePlan {
     pods: {
       server: {
         replicas:
-          args.store === "bucket" ? "singleBinary.replicas" : { byChart: "without a bucket the chart runs exactly one" },
+          args.store === "bucket"
+            ? "singleBinary.replicas"
+            : { byChart: "without a bucket the chart runs exactly one" },
         requests: "singleBinary.resources.requests",
         limits: "singleBinary.resources.limits",
         // There is one: the chart's default, to keep several apart, would stay beside what is stated.

@@ -5,6 +5,13 @@ export const dashboard: Dashboard = {
   name: "external-secrets",
   title: "External Secrets",
   panels: [
-{ title: "Secrets that are not in sync", unit: "short", lines: { "{{exported_namespace}}/{{name}}": "max by (exported_namespace, name) (externalsecret_status_condition{condition=\"Ready\",status=\"False\"})" } },
-],
+    {
+      title: "Secrets that are not in sync",
+      unit: "short",
+      lines: {
+        "{{exported_namespace}}/{{name}}":
+          'max by (exported_namespace, name) (externalsecret_status_condition{condition="Ready",status="False"})',
+      },
+    },
+  ],
 };
