@@ -8,10 +8,10 @@ namespace:
   - rule: chaos-target-missing
     file: Pulumi.home.yaml
     line: 13
-    path: services.litmus.experiments.lose-a-pod.workloads[0]
+    path: services.litmus.experiments.lose-a-pod.workloads.0
     value: '"certs/deployment/cert-manager"'
-    problem: '"certs" is not the namespace of a service'
-    fix: 'name one of: cert-manager, kube-system, litmus, system-upgrade-controller'
+    problem: '"certs/deployment/cert-manager" is not in the namespace of a service'
+    fix: 'begin this entry of `workloads` with one of: cert-manager, kube-system, litmus, system-upgrade-controller'
 
 node:
   base: upgrades-and-chaos
@@ -26,7 +26,7 @@ node:
     path: services.litmus.experiments.lose-a-node.node
     value: '"pc-3"'
     problem: '"pc-3" is not a node that can be drained from another one'
-    fix: 'name one of: pc-1, pc-2'
+    fix: 'write `pc-1` or `pc-2`'
 
 own-site:
   base: upgrades-and-chaos
@@ -41,4 +41,4 @@ own-site:
     path: services.litmus.experiments.slow-link.site
     value: '"home"'
     problem: '"home" is not a site that this one reaches'
-    fix: 'name one of: cabin'
+    fix: 'write `cabin`'

@@ -194,9 +194,10 @@ config:
         robots: { ci: { projects: [apps], push: true }, nodes: {} }
         replication: { reach: { network: overlay, port: 30050 }, hostName: images.site-a.home.arpa }
 
+      # It powers nothing off: a node is drained, and site B is lost only to the pods that are named.
       litmus:
         experiments:
-          vault-pod: { fault: pod, workloads: [vault/statefulset/vault] }
+          one-pod: { fault: pod, workloads: [monitoring/deployment/monitoring-kube-state-metrics] }
           one-node: { fault: node, node: k3s-a-agent-1 }
           slow-link: { fault: link, site: site-b, workloads: [monitoring/statefulset/prometheus-monitoring-prometheus] }
           site-b-gone:

@@ -239,7 +239,6 @@ chaos:
     sites."site-a".releases[?chart=='litmus-core'] &&
     sort(sites."site-a".objects[?manifest.kind=='ChaosEngine'].manifest.spec.experiments[].name) == ['node-drain', 'pod-delete', 'pod-network-latency', 'pod-network-loss']
   from: [site-a: services.litmus]
-  differs: Litmus powers nothing off. A node is drained, and the other site is lost only to the pods that an experiment names.
 site-health:
   says: checks of the other site's health
   shows: >-

@@ -19,7 +19,8 @@ function oneOf(
   { name, what, at }: { name: string; what: string; at: SourcePath },
 ): Finding[] {
   if (names.includes(name)) return [];
-  const fix = names.length === 0 ? "remove this experiment" : `name one of: ${names.join(", ")}`;
+  const fix =
+    names.length === 0 ? "take it out of `experiments`" : `write ${names.map((one) => `\`${one}\``).join(" or ")}`;
   return [{ rule: targetRule.id, at, problem: `${quote(name)} is not ${what}`, fix }];
 }
 
@@ -30,8 +31,15 @@ function checkOne({ site }: Context, one: Experiment, at: SourcePath): Finding[]
       .filter((name) => nodeBeside({ site }, name) !== undefined);
     return oneOf(names, { name: one.node, what: "a node that can be drained from another one", at: below(at, "node") });
   }
-  const namespaces = targetsOf(one).flatMap(({ namespace: name }, index) =>
-    oneOf(site.namespaces, { name, what: "the namespace of a service", at: below(at, "workloads", index) }),
+  const namespaces = targetsOf(one).flatMap(({ namespace }, index) =>
+    site.namespaces.includes(namespace)
+      ? []
+      : {
+          rule: targetRule.id,
+          at: below(at, "workloads", index),
+          problem: `${quote(one.workloads[index] ?? "")} is not in the namespace of a service`,
+          fix: `begin this entry of \`workloads\` with one of: ${site.namespaces.join(", ")}`,
+        },
   );
   if (one.fault === "pod") return namespaces;
   // Without addresses, Litmus would cut the pods off from everything.
