@@ -81,8 +81,8 @@ alerts:
 dashboards:
   says: "five dashboards: cluster, nodes, applications, databases, Traefik"
   shows: >-
-    let $own = sites.desktops.objects[?service=='monitoring' && manifest.metadata.labels.grafana_dashboard].manifest.metadata.name in
-    length($own[?contains(['monitoring-dashboard-applications', 'monitoring-dashboard-mariadb', 'monitoring-dashboard-traefik'], @)]) == `3`
+    let $own = sites.desktops.objects[?service=='monitoring' && manifest.metadata.labels.grafana_dashboard].keys(manifest.data)[] in
+    length($own[?contains(['applications.json', 'mariadb.json', 'traefik.json'], @)]) == `3`
   # Those of the cluster and its nodes come with the chart of Prometheus.
   from: [desktops: services.monitoring.grafana]
 laravel:

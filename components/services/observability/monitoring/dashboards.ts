@@ -48,16 +48,11 @@ export const forGrafana = { grafana_dashboard: "1" } as const;
 
 export function dashboardObjects({ instance, namespace, args, site, from }: MonitoringContext): ObjectPlan[] {
   if (args.grafana === undefined) return [];
-  return [applications, ...site.dashboards].map((dashboard) => ({
-    id: `dashboard-${dashboard.name}`,
-    from,
-    manifest: {
-      apiVersion: "v1",
-      kind: "ConfigMap",
-      metadata: { name: `${instance}-dashboard-${dashboard.name}`, namespace, labels: forGrafana },
-      data: { [`${dashboard.name}.json`]: JSON.stringify(pageOf(dashboard)) },
-    },
-  }));
+  const pages = [applications, ...site.dashboards].map((one) => [`${one.name}.json`, JSON.stringify(pageOf(one))]);
+  // All in one object: each further one would add to the engine's ways through the dependencies (program/waits.ts).
+  const metadata = { name: `${instance}-dashboards`, namespace, labels: forGrafana };
+  const manifest = { apiVersion: "v1", kind: "ConfigMap", metadata, data: Object.fromEntries(pages) as Values };
+  return [{ id: "dashboards", from, manifest }];
 }
 
 /** Grafana's own form: https://grafana.com/docs/grafana/latest/visualizations/dashboards/build-dashboards/view-dashboard-json-model/ */
