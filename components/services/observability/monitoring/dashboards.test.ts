@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import type { ObjectPlan } from "@isthmus/core";
+import { unique, type ObjectPlan } from "@isthmus/core";
 import { catalogue } from "../../../../plan/catalogue.ts";
 import { hasPromtool, refusedExpressions } from "../../../../tests/kits/alerts/promtool.ts";
 import { contextOf } from "../../../../tests/kits/proofs/site-facts.ts";
@@ -7,7 +7,7 @@ import { dashboardObjects } from "./dashboards.ts";
 import { monitoring } from "./definition.ts";
 import type { MonitoringContext } from "./schema.ts";
 
-const dashboards = catalogue.flatMap(({ dashboard }) => dashboard ?? []);
+const dashboards = unique(catalogue.flatMap(({ dashboard }) => dashboard ?? []));
 
 const shown = (grafana?: { readonly hostName: string }): readonly ObjectPlan[] => {
   const context = contextOf(monitoring, { args: { grafana } });
