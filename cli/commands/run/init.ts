@@ -46,12 +46,15 @@ export async function init(options: Options): Promise<ExitCode> {
   const listed = options.inventory === undefined ? undefined : readInventory(options.inventory, options.node);
   if (options.identity !== undefined && !options.measure)
     throw new UsageError("--identity is for --measure: give both.");
-  const machines = await Promise.all((listed?.machines ?? options.node).map((machine) => measured(machine, options)));
+  const keyOf = hostKeys(options);
+  const machines = await Promise.all(
+    (listed?.machines ?? options.node).map((machine) => measured(machine, options, keyOf)),
+  );
   const given: Given = { ...options, machines, api: options.api ?? listed?.api, hardware: options.machine };
   const answers = process.stdin.isTTY
     ? await byAsking(given, (question) => ask(question, "give it as an option"), say)
     : withoutAsking(given);
-  const fleet = await completed(answers, options);
+  const fleet = await completed(answers, options, keyOf);
   const proposals = listed?.proposals ?? [];
   const { files, leftOut } = validFiles(fleet, options.adopt ? forAdoption(proposals) : proposals);
   write(folder, files);
@@ -83,6 +86,18 @@ function refuseStackFiles(folder: string): void {
   );
 }
 
+type KeyOf = (machine: Machine) => Promise<string | undefined>;
+
+/** Looks each key up once, so that the key that is written is the one that the machine was measured with. */
+function hostKeys(options: Options): KeyOf {
+  const keys = new Map<string, ReturnType<KeyOf>>();
+  return (machine) => {
+    const key = keys.get(machine.name) ?? hostKeyOf(machine, options);
+    keys.set(machine.name, key);
+    return key;
+  };
+}
+
 async function hostKeyOf(machine: Machine, { hostKey, knownHosts }: Options): Promise<string | undefined> {
   const known = knownHosts ?? join(homedir(), ".ssh/known_hosts");
   const text = existsSync(known) ? readFileSync(known, "utf8") : "";
@@ -91,11 +106,11 @@ async function hostKeyOf(machine: Machine, { hostKey, knownHosts }: Options): Pr
   return new Map(hostKey).get(machine.name) ?? knownKey(text, names) ?? (await shownKey(address, port));
 }
 
-async function measured(machine: Machine, options: Options): Promise<Machine> {
+async function measured(machine: Machine, options: Options, keyOf: KeyOf): Promise<Machine> {
   if (!options.measure || machine.hardware !== undefined) return machine;
   const { name, user = options.user ?? "root" } = machine;
   const { address: host = machine.address, port = 22 } = machine.ssh ?? {};
-  const hostKey = await hostKeyOf(machine, options);
+  const hostKey = await keyOf(machine);
   if (hostKey === undefined)
     throw new MissingError(
       `${name} cannot be measured: SSH does not answer at ${host}. Switch it on, or give --machine instead.`,
@@ -104,11 +119,11 @@ async function measured(machine: Machine, options: Options): Promise<Machine> {
 }
 
 /** With the keys of the machines. */
-async function completed(answers: Answers, options: Options): Promise<NewFleet> {
+async function completed(answers: Answers, options: Options, keyOf: KeyOf): Promise<NewFleet> {
   const { folder, hostKey, adopt } = options;
   const given = new Map(hostKey);
   const machines = await Promise.all(
-    answers.machines.map(async (machine) => ({ ...machine, hostKey: await hostKeyOf(machine, options) })),
+    answers.machines.map(async (machine) => ({ ...machine, hostKey: await keyOf(machine) })),
   );
   const strangers = [...given.keys()].filter((name) => !machines.some((machine) => machine.name === name));
   if (strangers.length > 0) throw new UsageError(`--host-key names no machine of these: ${strangers.join(", ")}`);
