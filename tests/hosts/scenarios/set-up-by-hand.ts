@@ -44,7 +44,7 @@ export async function setUpByHand(site: TestSite): Promise<void> {
   for (const name of names.slice(0, 3)) {
     const where = name === "server-1" ? { "cluster-init": true } : { server: url };
     const both = { token: tokens.server, "agent-token": tokens.agent, "tls-san": [site.lab.network.address(1)] };
-    await install(site.host(name), { ...where, ...both, disable: ["traefik"] }, "");
+    await install(site.host(name), { ...where, ...both, disable: ["traefik", "servicelb"] }, "");
   }
   await install(site.host("agent-1"), undefined, `K3S_URL=${url} K3S_TOKEN=${tokens.agent}`);
   const first = site.host("server-1");

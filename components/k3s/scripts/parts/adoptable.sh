@@ -29,6 +29,8 @@ fate_of() {
   case $1 in
   # Seen on the running cluster itself, by its first server.
   cluster-cidr | service-cidr | secrets-encryption) return 0 ;;
+  # Compared as a whole, by check_disabled.
+  disable) return 0 ;;
   flannel-backend) other_backend "$2" "$3" ;;
   node-ip) finding "node-ip is $2 here ($3), and $ADDRESS is declared" "declare $2 as the address of $NODE" ;;
   node-name) [ "$2" = "$NODE" ] || finding "this node is called $2 by $3, and is declared as $NODE" "declare it as $2" ;;
@@ -50,6 +52,23 @@ check_default_backend() {
   local declared=${DECLARED_ITEMS[flannel-backend]:-}
   if [ "$UNIT" != k3s ] || [ -z "$declared" ] || [ "$declared" = $'vxlan\n' ] || grep -q $'\tflannel-backend\t' <<<"$SETTINGS"; then return 0; fi
   other_backend vxlan "k3s' default"
+}
+
+# k3s also takes several components in one item, with commas.
+component_names() { tr ', ' '\n' | awk 'NF && $0 != "\"\""' | sort -u; }
+
+# At its next start, k3s uninstalls a component that is newly disabled, and installs one that no longer is.
+check_disabled() {
+  local running next removed added
+  [ "$UNIT" = k3s ] || return 0
+  running=$(awk -F'\t' '$2 == "disable" { print $3 }' <<<"$SETTINGS" | component_names)
+  next=$(component_names <<<"${DECLARED_ITEMS[disable]:-}${KEPT_ITEMS[disable]:-}")
+  removed=$(comm -13 <(echo "$running") <(echo "$next") | xargs)
+  added=$(comm -23 <(echo "$running") <(echo "$next") | xargs)
+  [ -z "$removed" ] || finding "kubernetes.disable lists what k3s runs here, and would uninstall at its next start: $removed" \
+    "declare kubernetes.disable: [$(xargs <<<"$running" | sed 's/ /, /g')], and change that after the adoption if you want to"
+  [ -z "$added" ] || finding "kubernetes.disable lacks what is disabled here, and k3s would install at its next start: $added" \
+    "add it to kubernetes.disable, or as disable+ to $K3S_ETC/config.yaml.d/50-own.yaml"
 }
 
 # All that would be gone, in one finding a place: what to do is the same.
@@ -87,6 +106,7 @@ check_adoption() {
     fi
   done <<<"$SETTINGS"
   check_default_backend
+  check_disabled
   tell_lost
   [ "${#OTHERWISE[@]}" -eq 0 ] || say "declared differently from how it runs; takes effect at its next start: $(for name in "${!OTHERWISE[@]}"; do printf '%s (%s)\n' "$name" "${OTHERWISE[$name]}"; done | sort | paste -sd, - | sed 's/,/, /g')"
 }

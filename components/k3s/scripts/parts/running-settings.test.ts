@@ -99,7 +99,7 @@ describe("what a k3s of others is told", () => {
   it("is nobody's loss where it is declared, stays, follows from what is there, or is what k3s does anyway", () => {
     const declared = "disable:\n  - servicelb\n  - traefik\ntls-san:\n  - 10.0.0.9\n";
     const config =
-      "cluster-init: true\ntoken: x\ndisable: traefik\ntls-san: 10.0.0.9\nwrite-kubeconfig: /etc/rancher/k3s/k3s.yaml\nselinux: false\ndata-dir: /var/lib/rancher/k3s/\n";
+      "cluster-init: true\ntoken: x\ndisable: traefik,servicelb\ntls-san: 10.0.0.9\nwrite-kubeconfig: /etc/rancher/k3s/k3s.yaml\nselinux: false\ndata-dir: /var/lib/rancher/k3s/\n";
     const unit = unitOf("\t--cluster-domain home.lan --node-label a=b\n");
     assert.deepEqual(findings({ declared, config, unit, more: { "50-own.yaml": "cluster-domain: home.lan\n" } }), []);
   });
@@ -111,6 +111,17 @@ describe("what a k3s of others is told", () => {
       "- ETC/config.yaml has settings of k3s that the stack file cannot express, and that would be lost at its next start: cluster-dns, vpn-auth",
       "say declared differently from how it runs; takes effect at its next start: etcd-snapshot-retention (kubernetes.snapshots.retention), kubelet-arg v (kubernetes.kubeletArguments)",
     ]);
+  });
+
+  it("is refused where the next start would uninstall or install a component", () => {
+    const declared = "disable:\n  - servicelb\n  - traefik\n";
+    const uninstalls = "- kubernetes.disable lists what k3s runs here, and would uninstall at its next start:";
+    assert.deepEqual(findings({ declared }), [`${uninstalls} servicelb traefik`]);
+    assert.deepEqual(findings({ declared, unit: unitOf("\t--disable traefik --disable=local-storage\n") }), [
+      `${uninstalls} servicelb`,
+      "- kubernetes.disable lacks what is disabled here, and k3s would install at its next start: local-storage",
+    ]);
+    assert.deepEqual(findings({ more: { "50-own.yaml": "disable+: [runtimes]\n" } }), []);
   });
 
   it("is refused wherever it stands where nothing of ours would reach it", () => {
