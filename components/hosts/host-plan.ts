@@ -2,10 +2,11 @@ import { toMebibytes, unique, type Node } from "@isthmus/core";
 import type { Parameters } from "@isthmus/remote/script";
 import { proxyParameters, type ProxyPlan } from "./proxy.ts";
 import type { PrepareSettings } from "./settings.ts";
+import { chronyDirectives, planTime, type SiteTime, type TimePlan } from "./time.ts";
 import type { Twin } from "./twins.ts";
 
 /** How one existing machine is prepared. */
-export interface HostPlan extends Omit<PrepareSettings, "packages" | "httpProxy"> {
+export interface HostPlan extends Omit<PrepareSettings, "packages" | "httpProxy" | "timeServers" | "serveTime">, TimePlan {
   readonly node: Pick<Node, "name" | "architecture" | "cpu" | "memory" | "disks">;
   readonly packages: Packages;
   /** Whether volumes are attached over iSCSI, as Longhorn's are. */
@@ -35,18 +36,21 @@ export interface HostNeeds {
   readonly programs: readonly string[];
   /** What belongs to the fleet, and is reached without a proxy. */
   readonly direct: Omit<ProxyPlan, "url">;
+  /** Default: no node serves time. */
+  readonly time?: SiteTime;
 }
 
 export function planHost(
   { name, architecture, cpu, memory, disks = [] }: HostPlan["node"],
-  { httpProxy, ...settings }: PrepareSettings,
-  { programs, direct }: HostNeeds,
+  { httpProxy, ...settings }: Omit<PrepareSettings, "serveTime">,
+  { programs, direct, time }: HostNeeds,
 ): HostPlan {
   const iscsi = programs.includes("iscsiadm");
   const needed = [basePackages, ...programs.flatMap((program) => packagesByProgram[program] ?? [])];
   const upgrades = settings.unattendedUpgrades ? ["unattended-upgrades"] : [];
   return {
     ...settings,
+    ...planTime(name, settings, time),
     node: { name, architecture, cpu, memory, disks },
     packages: {
       apt: unique([...needed.flatMap(({ apt }) => apt), ...upgrades, ...settings.packages]),
@@ -84,6 +88,7 @@ export function prepareParameters({ node, ...plan }: HostPlan, twin?: Twin): Par
     SYSCTL_MINIMUMS: minimums.map((setting) => setting.join("=")),
     ISCSI: plan.iscsi,
     TIME_SERVERS: plan.timeServers,
+    SERVE_TIME: chronyDirectives(plan),
     DISABLE_SWAP: plan.disableSwap,
     UNATTENDED_UPGRADES: plan.unattendedUpgrades,
     HARDEN_SSH: plan.hardenSsh,

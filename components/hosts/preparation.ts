@@ -41,16 +41,20 @@ export class Preparation extends ComponentResource {
       return [host.node.name, unsecret(new RemoteScript(`${name}-identify-${args.host}`, args, child).stdout)] as const;
     });
     const twins = all(Object.fromEntries(identities)).apply(findTwins);
-    this.complete = hosts.map((host) => {
+    const prepare = (host: HostPlan, dependsOn: Resource[]): Resource => {
       const node = host.node.name;
       const parameters = twins.apply((found) => prepareParameters(host, found[node]));
       const args = { ...on(host), script: hostScripts.prepare, parameters, reconnects: true };
-      const prepared = new RemoteScript(`${name}-prepare-${node}`, args, child);
+      const prepared = new RemoteScript(`${name}-prepare-${node}`, args, { ...child, dependsOn });
       prepared.stdout.apply((printed) => {
         for (const { level, text } of reportOf(node, printed, startedAt)) void log[level](text);
       });
       return prepared;
-    });
+    };
+    // Time servers first: a client that got no answer waits longer and longer before it asks again.
+    const clocks = hosts.filter(({ servesTime }) => servesTime !== undefined).map((host) => prepare(host, []));
+    const others = hosts.filter(({ servesTime }) => servesTime === undefined).map((host) => prepare(host, clocks));
+    this.complete = [...clocks, ...others];
     this.registerOutputs({});
   }
 }

@@ -46,6 +46,12 @@ export const prepareSettings = z.strictObject({
     .array(addressOrName)
     .default([])
     .describe("NTP servers, such as the router of a site without internet. Default: those of the distribution."),
+  serveTime: z
+    .array(z.string())
+    .default([])
+    .describe(
+      "Nodes that run chrony and serve time to the site, even while they reach no time server themselves. The other prepared machines follow them. Default: none.",
+    ),
   httpProxy: httpProxy
     .optional()
     .describe("The proxy through which the machines download packages, k3s and images. Default: none."),

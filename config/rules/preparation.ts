@@ -1,4 +1,5 @@
 import { below, keyText, type Finding, type Node } from "@isthmus/core";
+import { oneOf } from "../findings.ts";
 import type { Model, SiteModel } from "../load.ts";
 import { defineRule } from "../rules.ts";
 
@@ -10,8 +11,30 @@ const diskNotMountedRule = defineRule({
   docs: "docs/guide/prepare.md#disks",
 });
 
+const timeServerNotPreparedRule = defineRule({
+  id: "time-server-not-prepared",
+  severity: "high",
+  summary: "A node that is to serve time is an existing machine that Isthmus prepares.",
+  fix: "Name such a node in `prepare.serveTime`.",
+  docs: "docs/guide/prepare.md#time",
+});
+
 export function checkPreparation({ sites }: Model): Finding[] {
-  return sites.flatMap((site) => site.nodes.flatMap((node) => unmountable(node, site)));
+  return sites.flatMap((site) => [...site.nodes.flatMap((node) => unmountable(node, site)), ...cannotServeTime(site)]);
+}
+
+function cannotServeTime({ name: site, prepare, nodes, from }: SiteModel): Finding[] {
+  const prepared = nodes.filter(({ machine }) => machine?.prepared).map(({ name }) => name);
+  return (prepare?.serveTime ?? []).flatMap((name, index) => {
+    if (prepared.includes(name)) return [];
+    const isNode = nodes.some((node) => node.name === name);
+    return {
+      rule: timeServerNotPreparedRule.id,
+      at: below(from, "prepare", "serveTime", `${index}`),
+      problem: isNode ? `"${name}" gets no chrony, because it is not prepared` : `"${name}" is not a node of ${site}`,
+      fix: oneOf(name, prepared) ?? "name an existing machine that is prepared, or remove `prepare.serveTime`",
+    };
+  });
 }
 
 function unmountable({ name, disks = [], machine, from }: Node, site: SiteModel): Finding[] {

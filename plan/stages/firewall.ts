@@ -14,7 +14,7 @@ import type { SiteModel } from "../../config/load.ts";
 import { eitherProtocol, onHosts } from "../host-ports.ts";
 import type { ServicePlan } from "../service-plans.ts";
 
-type GuardedSite = Pick<SiteModel, "name" | "nodes" | "networks" | "kubernetes" | "firewall">;
+type GuardedSite = Pick<SiteModel, "name" | "nodes" | "networks" | "kubernetes" | "firewall" | "prepare">;
 
 export interface Guarded {
   readonly site: GuardedSite;
@@ -51,6 +51,8 @@ const portOfOverlay: Readonly<Record<string, number>> = {
   tailscale: 41641,
 };
 
+const ntp: Opening = { port: 123, protocol: "udp", from: ["nodes", "site"] };
+
 /** What listens on a node, whether it has a firewall or not. */
 export function nodeFirewall(node: Node, { site, services, fleet }: Guarded): Omit<NodeFirewall, "forwards"> {
   const here = services.flatMap(onHosts).filter(({ runsOn }) => runsOn(node));
@@ -63,6 +65,7 @@ export function nodeFirewall(node: Node, { site, services, fleet }: Guarded): Om
       { port: node.machine?.port ?? 22, protocol: "tcp", from: ["management"] },
       ...openingsOf(node.role, site.kubernetes),
       ...(overlay === undefined ? [] : [{ port: overlay, protocol: "udp", from: ["anybody"] } as const]),
+      ...(site.prepare?.serveTime.includes(node.name) === true ? [ntp] : []),
       ...here.flatMap(({ ports, ofPeople }) =>
         ports.flatMap((port) => eitherProtocol(port, ofPeople ? everyone : ["nodes", "pods"])),
       ),

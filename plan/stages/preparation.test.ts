@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
+import { fleetWith } from "../../tests/kits/fleets/edited.ts";
 import { load } from "../../config/load.ts";
 import { catalogue } from "../catalogue.ts";
 import { planFleet } from "../fleet.ts";
@@ -20,6 +21,28 @@ describe("what a cluster's hosts need beside k3s", () => {
     assert.deepEqual(
       needed.map(([name]) => name),
       open.map(({ name }) => name),
+    );
+  });
+});
+
+describe("nodes that serve time", () => {
+  it("alone ask outside and open NTP's port, and all others follow them", () => {
+    const prepare = "prepare: { serveTime: [pi-1, pi-2], timeServers: [gps.home.arpa] }";
+    const [site] = fleetWith("three-pis", [
+      { file: "Pulumi.home.yaml", replace: "kubernetes:", with: `${prepare}\n    firewall: {}\n    kubernetes:` },
+    ]).sites;
+    const networks = ["192.168.1.0/24"];
+    assert.deepEqual(
+      site?.preparation.hosts.map(({ timeServers, servesTime }) => [timeServers, servesTime]),
+      [
+        [["gps.home.arpa"], { networks, peers: ["192.168.1.12"] }],
+        [["gps.home.arpa"], { networks, peers: ["192.168.1.11"] }],
+        [["192.168.1.11", "192.168.1.12"], undefined],
+      ],
+    );
+    assert.deepEqual(
+      site.firewall?.nodes.map(({ listens }) => listens.some(({ port, protocol }) => port === 123 && protocol === "udp")),
+      [true, true, false],
     );
   });
 });

@@ -22,9 +22,14 @@ export function planPreparation(
   if (prepare === undefined) return { programs, hosts: [] };
   const direct = { except: withinFleet(site, model), nodes: nodes.map(({ address }) => address) };
   const ofFirewall = firewall === undefined ? [] : ["nft"];
+  const { serveTime, ...settings } = prepare;
+  const time = {
+    servers: nodes.filter(({ name }) => serveTime.includes(name)),
+    networks: Object.values(site.networks).map(({ cidr }) => cidr),
+  };
   const hosts = nodes
     .filter(({ machine }) => machine?.prepared)
-    .map((node) => planHost(node, prepare, { programs: [...(programs[node.name] ?? []), ...ofFirewall], direct }));
+    .map((node) => planHost(node, settings, { programs: [...(programs[node.name] ?? []), ...ofFirewall], direct, time }));
   return { programs, hosts };
 }
 

@@ -38,11 +38,12 @@ coredns_folder=$cache/coredns-$coredns
 restic_folder=$cache/restic-$restic
 traefik_folder=$cache/traefik-$traefik
 tailscale_folder=$cache/tailscale-$tailscale
+chrony_folder=$cache/chrony
 
 case ${1:-} in
   where)
     printf '%s %s\n' minio "$minio_folder" mc "$mc_folder" vault "$openbao_folder" \
-      sops "$sops_folder" age-keygen "$age_folder" valkey-server "$valkey_folder" tailscaled "$tailscale_folder" \
+      sops "$sops_folder" age-keygen "$age_folder" valkey-server "$valkey_folder" chronyd "$chrony_folder" tailscaled "$tailscale_folder" \
       coredns "$coredns_folder" restic "$restic_folder" traefik "$traefik_folder" docker-compose "$compose_folder"
     exit
     ;;
@@ -105,3 +106,12 @@ conda "minio-client=$mc" "$mc_folder" bin/mc
 conda "restic=$restic" "$restic_folder" bin/restic
 conda "go-sops=$sops" "$sops_folder" bin/sops
 conda "age=$age" "$age_folder" bin/age-keygen
+
+# Debian's package, only unpacked: installing it would replace this machine's time daemon.
+if [ ! -x "$chrony_folder/bin/chronyd" ]; then
+  (cd "$scratch" && { apt-get -qq download chrony || { apt-get -qq update && apt-get -qq download chrony; }; })
+  dpkg-deb --extract "$scratch"/chrony_*.deb "$scratch/chrony"
+  mv "$scratch/chrony/usr/sbin/chronyd" "$scratch/chrony/usr/bin/"
+  rm -rf "$chrony_folder"
+  mv "$scratch/chrony/usr" "$chrony_folder"
+fi

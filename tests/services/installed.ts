@@ -8,6 +8,7 @@ const scripts = {
   mc: "services/install.sh",
   vault: "services/install.sh",
   sops: "services/install.sh",
+  chronyd: "services/install.sh",
   "age-keygen": "services/install.sh",
   "valkey-server": "services/install.sh",
   "docker-compose": "services/install.sh",

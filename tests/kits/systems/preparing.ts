@@ -7,25 +7,28 @@ import { hostScripts, planHost, prepareParameters, prepareSettings } from "@isth
 import type { RunResult } from "@isthmus/remote/client";
 import { renderCommand, renderInput, type Parameters, type Script } from "@isthmus/remote/script";
 import type { z } from "zod";
+import type { SiteTime } from "../../../components/hosts/time.ts";
 import { runAsTold } from "../../../components/remote/run.ts";
 import { createLab, requireHosts, type Host, type Lab } from "../lab/hosts.ts";
+import type { SharedFile } from "../lab/lab.ts";
 import { Disks } from "./systems.ts";
 
 export const architecture = process.arch === "arm64" ? "arm64" : "amd64";
 
 export interface Asked extends z.input<typeof prepareSettings> {
   readonly data?: readonly Pick<NodeDisk, "mountPath" | "uuid" | "formatIfBlank">[];
+  readonly time?: SiteTime;
   /** In place of what the plan says. */
   readonly parameters?: Parameters;
 }
 
 /** A lab and disks for the tests of the enclosing `describe`. */
-export function useLab(names: readonly string[]): { readonly host: (name: string) => Host; readonly disks: Disks } {
+export function useLab(names: readonly string[], files: () => readonly SharedFile[] = () => []): { readonly host: (name: string) => Host; readonly disks: Disks } {
   const disks = new Disks();
   let lab: Lab | undefined;
   before(async function () {
     requireHosts(this);
-    lab = await createLab(names);
+    lab = await createLab(names, files());
   });
   after(async () => {
     await lab?.destroy();
@@ -43,10 +46,10 @@ export function runScript({ name, connection }: Host, script: Script, parameters
 }
 
 /** Prepares a host for Longhorn, whatever comes of it. */
-export function prepare(host: Host, { data = [], parameters, ...settings }: Asked = {}): Promise<RunResult> {
+export function prepare(host: Host, { data = [], time, parameters, ...settings }: Asked = {}): Promise<RunResult> {
   const disks = data.map((disk): NodeDisk => ({ ...disk, size: "32Mi", from: "test#" }));
   const node = { name: host.name, architecture, cpu: "1", memory: "1Gi", disks } as const;
-  const needs = { programs: ["iscsiadm"], direct: { except: [], nodes: [] } };
+  const needs = { programs: ["iscsiadm"], direct: { except: [], nodes: [] }, ...(time && { time }) };
   const plan = planHost(node, prepareSettings.parse(settings), needs);
   return runScript(host, hostScripts.prepare, { ...prepareParameters(plan), ...parameters });
 }

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2034,SC2153,SC2154 # parts are joined into one script, after its parameters: see ../../scripts.ts
-# Installs what is missing, with apt or pacman. Removes nothing.
+# Installs what is missing, with apt or pacman. Removes nothing but the package that a caller names in REPLACES.
 
 check_package_manager() {
   has apt-get || has pacman || obstacle 'this host has neither apt-get nor pacman' \
@@ -32,14 +32,15 @@ install_packages() {
 }
 
 install_with_apt() {
-  local broken
+  local broken keep=(--no-remove)
   export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
   # After an interruption: apt takes a half-installed package for installed, unless it is told to reinstall it.
   dpkg --force-confold --configure -a || true
   mapfile -t broken < <(dpkg-query -W -f='${db:Status-Eflag} ${binary:Package}\n' | sed -n 's/^reinstreq //p')
   # After a first boot, apt's own timer may hold the lock, and the clock may not be set yet.
   retry 60 apt-get -q update
-  apt-get -q -y --no-install-recommends --no-remove -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0 \
+  if [ -n "${REPLACES:-}" ] && [ "$(apt-get -s --no-install-recommends install "$@" | awk '$1 == "Remv" { print $2 }')" = "$REPLACES" ]; then keep=(); fi
+  apt-get -q -y --no-install-recommends "${keep[@]}" -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0 \
     -o Dpkg::Options::=--force-confold install --reinstall --fix-broken "$@" "${broken[@]}"
 }
 
