@@ -16,11 +16,12 @@ import { guardLeftOut } from "./left-out.ts";
 import type { SiteOutputs } from "./outputs.ts";
 import { keptLinesSchema } from "./outputs-schema.ts";
 import { refuseViolations } from "./policies.ts";
+import { checkProxmox, skipVariable } from "./proxmox-checks.ts";
 import { readOwnResources, readPeers, readStack, remembering, type StackRead } from "./peers.ts";
 import { askServers, consentVariable, guardReplacements } from "./replacements.ts";
 import { buildSite } from "./site.ts";
 import { mirrorFrom, stackFolder } from "./stack-folder.ts";
-import { stackSecrets } from "./stack-secrets.ts";
+import { stackSecrets, type SecretByName } from "./stack-secrets.ts";
 
 /** The program under the engine: this stack's site, from the stack files beside Pulumi.yaml. */
 export async function fleetProgram(): Promise<SiteOutputs> {
@@ -47,6 +48,7 @@ export async function fleetProgram(): Promise<SiteOutputs> {
       consented: (process.env[consentVariable] ?? "").split(",").map((name) => name.trim()),
       ask: askServers,
     });
+    await askProxmox(plan, own, secret);
     const kept = { keysBefore: linesIn(own, "unsealKeys"), archivesBefore: linesIn(own, "databaseArchives") };
     const notices = await guardBeginnings({ plan, archives: kept.archivesBefore, readResources });
     for (const notice of notices) void pulumi.log.warn(notice);
@@ -71,6 +73,13 @@ export async function fleetProgram(): Promise<SiteOutputs> {
       ...kept,
     });
   });
+}
+
+/** A preview asks nobody: it also runs where the sites cannot be reached. */
+async function askProxmox({ machines }: SitePlan, own: StackRead, secret: SecretByName): Promise<void> {
+  if (machines.virtual === undefined || pulumi.runtime.isDryRun() || process.env[skipVariable] === "1") return;
+  const reveal = (name: string) => new Promise<string>((resolve) => secret(name).apply(resolve));
+  for (const warning of await checkProxmox({ plan: machines.virtual, own, reveal })) void pulumi.log.warn(warning);
 }
 
 /** Where it cannot be read, things are looked at once more than they need be. */

@@ -1,4 +1,4 @@
-import { UserError } from "@isthmus/core";
+import { MissingError, UserError } from "@isthmus/core";
 
 /** What every command ends with. 0: all in order; 1: a finding, drift or a refusal; 2: wrong usage; 3: something needed is not there. */
 export const exitCode = { fine: 0, finding: 1, usage: 2, missing: 3 } as const;
@@ -7,8 +7,7 @@ export type ExitCode = (typeof exitCode)[keyof typeof exitCode];
 /** What was typed cannot be meant: an unknown site, a file for a folder. Ends with 2. */
 export class UsageError extends UserError {}
 
-/** Something that a command needs is not there, or not reached: a program, a host, the state. Ends with 3. */
-export class MissingError extends UserError {}
+export { MissingError };
 
 /** The same kind of error with another message. */
 export function retold(error: UserError, message: string): UserError {

@@ -12,6 +12,9 @@ export class UserError extends Error {
   }
 }
 
+/** Something that is needed is not there, or not reached: a program, a host, the state. A command ends with 3. */
+export class MissingError extends UserError {}
+
 /** A value as it is quoted in a message: short, on one line, without what looks like a secret. */
 export function quote(value: unknown): string {
   const text = value === undefined ? "nothing" : withoutRandom(JSON.stringify(value));

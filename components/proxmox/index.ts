@@ -16,4 +16,5 @@ export {
 } from "./schema.ts";
 export { segmentOf, type VmNetwork } from "./networks.ts";
 export { replacementsOf, type BuiltVm, type Replacement } from "./replacement.ts";
+export { useOfSnapshot } from "./restores.ts";
 export { rules } from "./rules.ts";

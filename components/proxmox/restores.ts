@@ -15,4 +15,8 @@ export function neverRestored({
   );
 }
 
+/** What a snapshot of a VM says of itself. `why`: its entry in `neverRestored`. */
+export const useOfSnapshot = (why: string | undefined): string =>
+  why === undefined ? "It may be rolled back." : `For reading files only. After a rollback ${why}: rebuild it instead.`;
+
 const isServer = ({ role }: VmNode): boolean => role === "server";

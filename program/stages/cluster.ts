@@ -1,5 +1,6 @@
 import type { ClusterUpkeep } from "@isthmus/k3s";
 import { K3sCluster, type K3sClusterArgs } from "@isthmus/k3s/components";
+import { UpgradeSnapshots } from "@isthmus/proxmox/components";
 import { Provider } from "@pulumi/kubernetes/provider.js";
 import type { Output, Resource } from "@pulumi/pulumi";
 import type { SitePlan } from "../../plan/plans.ts";
@@ -29,7 +30,8 @@ export interface BuiltCluster {
 /** Joins the machines to a cluster, after a look at whether each has what it needs. */
 export function buildCluster(plan: SitePlan, { parent, apiAt, ...options }: ClusterOptions): BuiltCluster {
   const { name } = plan.facts;
-  const cluster = new K3sCluster(`${name}-k3s`, clusterArgs(plan, options), { parent });
+  const aroundInstall = withSnapshots(plan, { secret: options.secret, parent });
+  const cluster = new K3sCluster(`${name}-k3s`, { ...clusterArgs(plan, options), aroundInstall }, { parent });
   const kubeconfig = apiAt === undefined ? cluster.kubeconfig : cluster.kubeconfig.apply(leadingTo(apiAt));
   const provider = new Provider(
     `${name}-kubernetes`,
@@ -48,6 +50,16 @@ export function buildCluster(plan: SitePlan, { parent, apiAt, ...options }: Clus
     { parent: cluster, protect: true },
   );
   return { cluster, kubeconfig, provider };
+}
+
+function withSnapshots(
+  { facts, machines: { virtual: plan }, cluster }: SitePlan,
+  { secret, parent }: StageOptions,
+): K3sClusterArgs["aroundInstall"] {
+  if (plan?.snapshotBeforeUpdate !== true) return undefined;
+  const args = { plan, version: cluster.settings.version, secretValue: secret };
+  const snapshots = new UpgradeSnapshots(`${facts.name}-vm-snapshots`, args, { parent });
+  return snapshots.around.bind(snapshots);
 }
 
 /** The plan of a cluster with the values of the secrets that its settings name. */

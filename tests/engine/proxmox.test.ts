@@ -26,7 +26,7 @@ describe("a site that uses all of Proxmox", function () {
     getAt(things(kind).find(({ key }) => key.at(-1) === id)?.state, `inputs.${path}`);
 
   before(async () => {
-    sites = new TwoSites();
+    sites = new TwoSites(repository, join(repository, "tests/kits/proxmox/executor.ts"));
     const { program } = sites.fleet;
     for (const name of ["site-a", "site-b"]) rmSync(join(program, `Pulumi.${name}.yaml`));
     writeFileSync(
@@ -65,6 +65,20 @@ describe("a site that uses all of Proxmox", function () {
     assert.equal(pending.stdout, "server-1: cores pending");
   });
 
+  /** For a run that asks the stand-in as it would ask Proxmox. */
+  const asking = () => {
+    proxmox.world.token = canaries["isthmus:secrets.proxmoxToken"];
+    const ca = join(sites.fleet.program, "../ca.pem");
+    return { env: { SSL_CERT_FILE: ca, ISTHMUS_SKIP_DOCTOR: "", ISTHMUS_SIM_SNAPSHOTS: "1" } };
+  };
+
+  it("is refused by `up` before anything is made, where an id is taken", async () => {
+    proxmox.world.addVm({ vmid: 202, name: "nas" });
+    const { stdout, stderr } = await rack.up(asking());
+    assert.match(stdout + stderr, /server-2: id 202 is taken by nas/);
+    assert.deepEqual(sites.fleet.calls({ package: "proxmoxve" }), []);
+  });
+
   it("goes up", async () => {
     must(await rack.up());
     assert.deepEqual(counts(), [5, 1, 4, 5, 5, 5]);
@@ -77,6 +91,29 @@ describe("a site that uses all of Proxmox", function () {
     ]);
     assert.equal(input("ha-rule", "isthmus-vm-201", "strict"), true);
     assert.equal(input("ha-rule", "isthmus-rack-servers", "affinity"), "negative");
+  });
+
+  it("has a snapshot of each VM while k3s is upgraded on it, and keeps that of a failed upgrade", async () => {
+    const ids = { "server-1": 201, "server-2": 202, "server-3": 203, "agent-1": 211, "agent-2": 212 };
+    const vms = Object.entries(ids).map(([name, vmid]) => proxmox.world.addVm({ vmid, name }));
+    const kept = () => vms.flatMap(({ name, snapshots }) => snapshots.map((one) => `${name}: ${one["description"]}`));
+    const runs = () => sites.fleet.calls({ method: "run" }).map(({ name }) => name);
+    const before = runs().length;
+    const undo = [set("kubernetes.version", "v1.34.9+k3s1"), set("kubernetes.checksums", undefined)];
+    sites.fleet.setAnswers([{ command: "install-server", host: "10.0.20.12", exitCode: 1 }]);
+    await rack.up({ ...asking(), args: ["--continue-on-error"] });
+    assert.match(kept().join("\n"), /^server-2: For reading files only. After a rollback its etcd member .*$/);
+    assert.deepEqual(
+      runs()
+        .slice(before)
+        .filter((name) => /(take|remove|k3s)-server-1$/.test(name)),
+      ["rack-vm-snapshots-take-server-1", "rack-k3s-server-1", "rack-vm-snapshots-remove-server-1"],
+    );
+
+    for (const edit of undo.reverse()) edit();
+    sites.fleet.setAnswers([]);
+    must(await rack.up(asking()));
+    assert.deepEqual(kept(), []);
   });
 
   it("gives a rebuilt VM what Proxmox deleted with the old one", async () => {

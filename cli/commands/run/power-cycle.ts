@@ -1,10 +1,10 @@
+import { remoteVms } from "@isthmus/proxmox/client";
 import { declaredSite, deployedCluster } from "../../lib/cluster/deployed.ts";
 import { checkNodes } from "../../lib/cluster/node-options.ts";
 import { exitCode, say, type ExitCode } from "../../lib/command-line.ts";
 import { UsageError } from "../../lib/exit.ts";
 import { connect } from "../../lib/proxmox/connect.ts";
 import { pendingChanges, powerCycle } from "../../lib/proxmox/power-cycle.ts";
-import { remoteVms } from "../../lib/proxmox/vm.ts";
 import type { StackAt } from "../../lib/pulumi/stacks.ts";
 
 interface Options extends StackAt {

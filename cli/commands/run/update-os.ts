@@ -1,11 +1,11 @@
 import { plannedNodes, type RebootPolicy, type UpdateRequest } from "@isthmus/k3s";
 import type { VmsPlan } from "@isthmus/proxmox";
+import { remoteVms } from "@isthmus/proxmox/client";
 import { declaredSite, deployedCluster } from "../../lib/cluster/deployed.ts";
 import { checkNodes, onlyIfAny } from "../../lib/cluster/node-options.ts";
 import { describeOsUpdate, lookForOsUpdates, updateOs } from "../../lib/cluster/update-os.ts";
 import { connect } from "../../lib/proxmox/connect.ts";
 import { removeLeftSnapshots, withSnapshots, type Snapshotting } from "../../lib/proxmox/update-snapshots.ts";
-import { remoteVms } from "../../lib/proxmox/vm.ts";
 import type { StackAt } from "../../lib/pulumi/stacks.ts";
 import { exitCode, say, type ExitCode } from "../../lib/command-line.ts";
 

@@ -1,17 +1,10 @@
 import { getAt } from "@isthmus/core";
-import { clustersOf, type ProxmoxCluster, type VmsPlan } from "@isthmus/proxmox";
+import { clustersOf, type VmsPlan } from "@isthmus/proxmox";
+import { ProxmoxApi, type Connected } from "@isthmus/proxmox/client";
 import { secretsInFile } from "../cluster/deployed.ts";
 import { MissingError } from "../exit.ts";
 import { pulumi } from "../pulumi/cli.ts";
 import type { StackAt } from "../pulumi/stacks.ts";
-import { ProxmoxApi } from "./api.ts";
-
-/** One Proxmox of a site, and a client of it. */
-export interface Connected {
-  readonly plan: VmsPlan;
-  readonly cluster: ProxmoxCluster;
-  readonly api: ProxmoxApi;
-}
 
 /** Reads the tokens from the site's secrets; nothing is sent yet. Throws a `MissingError` if one cannot be read. */
 export async function connect(at: StackAt, plan: VmsPlan): Promise<readonly Connected[]> {

@@ -1,9 +1,9 @@
 import { UserError } from "@isthmus/core";
 import { osUpdate, scripts, type LookedForUpdates, type Step } from "@isthmus/k3s";
+import type { RemoteVm } from "@isthmus/proxmox/client";
 import type { DeployedCluster } from "../cluster/deployed.ts";
 import { maintain, type Manner } from "../cluster/maintain.ts";
 import { lookForOsUpdates } from "../cluster/update-os.ts";
-import type { RemoteVm } from "./vm.ts";
 
 type Vms = ReadonlyMap<string, RemoteVm>;
 

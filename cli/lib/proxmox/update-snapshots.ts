@@ -1,7 +1,7 @@
 import { scripts, type LookedForUpdates } from "@isthmus/k3s";
-import type { VmsPlan } from "@isthmus/proxmox";
+import { useOfSnapshot, type VmsPlan } from "@isthmus/proxmox";
+import type { RemoteVm } from "@isthmus/proxmox/client";
 import type { Manner } from "../cluster/maintain.ts";
-import type { RemoteVm } from "./vm.ts";
 
 const name = "isthmus-before-update";
 
@@ -14,11 +14,7 @@ export function withSnapshots({ vms, neverRestored, say }: Snapshotting): NonNul
   return async ({ node, script }, run) => {
     const vm = vms.get(node);
     if (vm !== undefined && script === scripts.updateOs) {
-      const why = neverRestored[node];
-      const use =
-        why === undefined
-          ? "It may be rolled back."
-          : `For reading files only. After a rollback ${why}: rebuild it instead.`;
+      const use = useOfSnapshot(neverRestored[node]);
       say(`[${node}] snapshot ${name}. ${use}`);
       await vm.snapshot(name, use);
     }

@@ -16,6 +16,14 @@ export interface K3sClusterArgs {
   readonly machines: Readonly<Record<string, MachineConnection>>;
   /** What comes before anything is done on them, such as their firewall. Default: nothing. */
   readonly after?: readonly Resource[] | undefined;
+  /** Registers what has to happen just before and after `install`, which it calls once, for each node. Default: nothing has to. */
+  readonly aroundInstall?:
+    | (<Install extends Resource>(
+        node: string,
+        after: readonly Resource[],
+        install: (after: readonly Resource[]) => Install,
+      ) => Install)
+    | undefined;
   /** Private key of the user that every machine lets in. Secret. */
   readonly privateKey: Input<string>;
   /** A host to go through to all of them. Default: none. */

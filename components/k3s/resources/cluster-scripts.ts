@@ -140,7 +140,7 @@ export class ClusterScripts {
 
   /** Installs k3s on a node, or brings it to what is declared. */
   install(node: NodePlan, joining: Joining): RemoteScript {
-    const { name, plan } = this.cluster;
+    const { name, plan, args } = this.cluster;
     const host = this.hosts.host(node);
     const machine = this.hosts.machineOf(node);
     const peers = lookUp(joining.peers, node.node.name, "peers");
@@ -154,12 +154,11 @@ export class ClusterScripts {
     );
     const script = node.node.role === "server" ? scripts.installServer : scripts.installAgent;
     const secrets = this.hosts.secretsOf(node.node.role);
-    const rerunOn = lookUp(joining.looked, node.node.name, "preflight").stdout;
-    const inputs = { ...host, script, parameters, secrets, rerunOn };
-    return new RemoteScript(`${name}-${node.node.name}`, inputs, {
-      ...this.hosts.scripted,
-      dependsOn: [...joining.after],
-    });
+    const preflight = lookUp(joining.looked, node.node.name, "preflight");
+    const inputs = { ...host, script, parameters, secrets, rerunOn: preflight.stdout };
+    const install = (after: readonly Resource[]): RemoteScript =>
+      new RemoteScript(`${name}-${node.node.name}`, inputs, { ...this.hosts.scripted, dependsOn: [...after] });
+    return args.aroundInstall?.(node.node.name, [...joining.after, preflight], install) ?? install(joining.after);
   }
 
   /**

@@ -1,10 +1,10 @@
 /** Snapshots and power cycles: the stand-in for Proxmox switches the test hosts off and on. */
 import assert from "node:assert/strict";
 
+import { remoteVms } from "@isthmus/proxmox/client";
 import { lookForOsUpdates, updateOs } from "../../../cli/lib/cluster/update-os.ts";
 import { powerCycle } from "../../../cli/lib/proxmox/power-cycle.ts";
 import { removeLeftSnapshots, withSnapshots } from "../../../cli/lib/proxmox/update-snapshots.ts";
-import { remoteVms } from "../../../cli/lib/proxmox/vm.ts";
 import { FakeProxmox } from "../../kits/proxmox/server.ts";
 import { connectedTo, rackPlan } from "../../kits/proxmox/site.ts";
 import { node } from "../../kits/site/cluster-state.ts";

@@ -92,6 +92,8 @@ function environment(at: {
     PULUMI_DEBUG_COMMANDS: "true",
     // The engine lives for seconds: collecting garbage less often spares a fifth of its processor time.
     GOGC: "400",
+    // No Proxmox is at the addresses of the stack files.
+    ISTHMUS_SKIP_DOCTOR: "1",
     // Whatever would leave this machine runs into a closed door.
     HTTPS_PROXY: "http://127.0.0.1:9",
     HTTP_PROXY: "http://127.0.0.1:9",

@@ -40,9 +40,9 @@ export class TwoSites {
   /** What the project's own commands said. */
   readonly toolRuns: ToolRun[] = [];
 
-  /** `program`: another copy of the repository. */
-  constructor(program: string = repository) {
-    this.fleet = Fleet.create({ program });
+  /** `program`: another copy of the repository. `executor`: a module that runs commands, in place of the table. */
+  constructor(program: string = repository, executor?: string) {
+    this.fleet = Fleet.create({ program, ...(executor !== undefined && { executor }) });
     [this.a, this.b] = [this.fleet.stack("site-a"), this.fleet.stack("site-b")];
     // What the tools compare the backend with.
     this.edit("Pulumi.yaml", ["config", "isthmus:fleet", "value", "state", "backend"], backendUrl(this.fleet.backend));

@@ -1,8 +1,7 @@
 /** The fixture proxmox-cluster, which uses everything that Proxmox can be asked for. */
 import assert from "node:assert/strict";
 import { clustersOf, type VmsPlan } from "@isthmus/proxmox";
-import { ProxmoxApi } from "../../../cli/lib/proxmox/api.ts";
-import type { Connected } from "../../../cli/lib/proxmox/connect.ts";
+import { ProxmoxApi, type Connected } from "@isthmus/proxmox/client";
 import { fleetWith } from "../fleets/edited.ts";
 import type { FakeProxmox } from "./server.ts";
 

@@ -1,10 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { UserError } from "@isthmus/core";
-import type { VmPlan } from "@isthmus/proxmox";
+import { MissingError, UserError } from "@isthmus/core";
 import { z } from "zod";
-import { MissingError } from "../exit.ts";
+import type { VmPlan } from "../plan-types.ts";
 import { ProxmoxRefusal, type Call, type ProxmoxApi } from "./api.ts";
-import type { Connected } from "./connect.ts";
+import type { Connected } from "./connected.ts";
 
 const guest = z.object({
   vmid: z.coerce.number(),
@@ -21,8 +20,10 @@ export type Guest = z.output<typeof guest>;
 export const listGuests = (api: ProxmoxApi): Promise<Guest[]> =>
   api.get("/cluster/resources", z.array(guest), { type: "vm" });
 
+export type VmName = Pick<VmPlan, "vmId" | "name">;
+
 /** The planned VM among them: an id alone may be somebody else's. */
-export const guestOf = (guests: readonly Guest[], vm: VmPlan): Guest | undefined =>
+export const guestOf = (guests: readonly Guest[], vm: VmName): Guest | undefined =>
   guests.find(({ vmid, name, type }) => vmid === vm.vmId && name === vm.name && type === "qemu");
 
 export const pathOf = ({ node, vmid }: Guest): string => `/nodes/${node}/qemu/${vmid}`;
@@ -52,7 +53,7 @@ export const remoteVms = (connected: readonly Connected[], patience: Patience): 
 export class RemoteVm {
   constructor(
     private readonly api: ProxmoxApi,
-    private readonly plan: VmPlan,
+    private readonly plan: VmName,
     private readonly patience: Patience,
   ) {}
 

@@ -1,6 +1,6 @@
-import type { ProxmoxCluster, VmPlan } from "@isthmus/proxmox";
+import type { ProxmoxCluster, VmPlan } from "../plan-types.ts";
 import { z } from "zod";
-import type { Connected } from "../../proxmox/connect.ts";
+import type { Connected } from "../client/connected.ts";
 
 /** A Proxmox host that is examined. */
 export interface Host extends Connected {

@@ -1,7 +1,7 @@
 import { unique } from "@isthmus/core";
 import { z } from "zod";
-import type { ProxmoxApi } from "../../proxmox/api.ts";
-import type { DoctorFinding } from "../check.ts";
+import type { ProxmoxApi } from "../client/api.ts";
+import type { DoctorFinding } from "./finding.ts";
 import { flag, type Host } from "./host.ts";
 
 const bridgeShape = z.object({

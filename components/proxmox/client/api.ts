@@ -4,10 +4,9 @@ import type { IncomingMessage } from "node:http";
 import { request, type RequestOptions } from "node:https";
 import { text } from "node:stream/consumers";
 import { rootCertificates } from "node:tls";
-import { UserError } from "@isthmus/core";
-import type { ApiSettings } from "@isthmus/proxmox";
+import { MissingError, UserError } from "@isthmus/core";
 import { z } from "zod";
-import { MissingError } from "../exit.ts";
+import type { ApiSettings } from "../schema.ts";
 
 export type Query = Readonly<Record<string, string | number>>;
 

@@ -1,9 +1,9 @@
-import { grantCommands, neededGrants, type Grant } from "@isthmus/proxmox";
+import { grantCommands, neededGrants, type Grant } from "../privileges.ts";
 import semver from "semver";
 import { z } from "zod";
-import { ProxmoxRefusal } from "../../proxmox/api.ts";
-import type { Connected } from "../../proxmox/connect.ts";
-import type { DoctorFinding } from "../check.ts";
+import { ProxmoxRefusal } from "../client/api.ts";
+import type { Connected } from "../client/connected.ts";
+import type { DoctorFinding } from "./finding.ts";
 import { bridgesOn } from "./hardware.ts";
 
 /** The first question, which any valid token may ask. */

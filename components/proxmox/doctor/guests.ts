@@ -1,9 +1,9 @@
-import type { VmPlan } from "@isthmus/proxmox";
+import type { VmPlan } from "../plan-types.ts";
 import { z } from "zod";
-import { ProxmoxRefusal } from "../../proxmox/api.ts";
-import type { Connected } from "../../proxmox/connect.ts";
-import { guestOf, pathOf, settingsOf, type Guest } from "../../proxmox/vm.ts";
-import type { DoctorFinding } from "../check.ts";
+import { ProxmoxRefusal } from "../client/api.ts";
+import type { Connected } from "../client/connected.ts";
+import { guestOf, listGuests, pathOf, settingsOf, type Guest } from "../client/vm.ts";
+import type { DoctorFinding } from "./finding.ts";
 import { flag, nodesOf } from "./host.ts";
 import { diskIn } from "./storages.ts";
 
@@ -20,6 +20,18 @@ export async function checkGuests(proxmox: Connected, guests: readonly Guest[]):
     findings.push(...problems.map((one) => ({ what: vm.name, ...one })));
   }
   return findings;
+}
+
+/** The VMs that went back in time although they must not. */
+export async function restoredVms(proxmox: Connected): Promise<DoctorFinding[]> {
+  const vms = proxmox.cluster.vms.filter(({ name }) => name in proxmox.plan.neverRestored);
+  const guests = vms.length === 0 ? [] : await listGuests(proxmox.api);
+  const found = vms.map(async (vm) => {
+    const guest = guestOf(guests, vm);
+    const problems = guest === undefined ? [] : await restored({ ...proxmox, vm, guest });
+    return problems.map((one) => ({ what: vm.name, ...one }));
+  });
+  return (await Promise.all(found)).flat();
 }
 
 /** `nextid` also knows the guests that the token may not see. */

@@ -1,8 +1,7 @@
 import { UserError } from "@isthmus/core";
-import { connect } from "../../proxmox/connect.ts";
-import type { Check, DoctorFinding } from "../check.ts";
-import { examine } from "./examine.ts";
-import { comparePublishedChecksum } from "./image.ts";
+import { comparePublishedChecksum, examine } from "@isthmus/proxmox/client";
+import { connect } from "../proxmox/connect.ts";
+import type { Check, DoctorFinding } from "./check.ts";
 
 /** Asks each Proxmox whether it has, and allows, all that the site's VMs need. */
 export const proxmox: Check = {

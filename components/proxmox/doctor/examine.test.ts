@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { passes, published } from "../../../../tests/kits/proxmox/published.ts";
-import { FakeProxmox } from "../../../../tests/kits/proxmox/server.ts";
-import { connectedTo, rackPlan } from "../../../../tests/kits/proxmox/site.ts";
-import { gibibyte, type FakeVm, type World } from "../../../../tests/kits/proxmox/world.ts";
+import { passes, published } from "../../../tests/kits/proxmox/published.ts";
+import { FakeProxmox } from "../../../tests/kits/proxmox/server.ts";
+import { connectedTo, rackPlan } from "../../../tests/kits/proxmox/site.ts";
+import { gibibyte, type FakeVm, type World } from "../../../tests/kits/proxmox/world.ts";
 import { examine } from "./examine.ts";
 import { comparePublishedChecksum } from "./image.ts";
 

@@ -1,8 +1,8 @@
 import { unique } from "@isthmus/core";
 import { z } from "zod";
-import type { Connected } from "../../proxmox/connect.ts";
-import { listGuests } from "../../proxmox/vm.ts";
-import type { DoctorFinding } from "../check.ts";
+import type { Connected } from "../client/connected.ts";
+import { listGuests } from "../client/vm.ts";
+import type { DoctorFinding } from "./finding.ts";
 import { checkPrivileges, checkVersion } from "./access.ts";
 import { checkGuests } from "./guests.ts";
 import { checkBridges, checkMappings } from "./hardware.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { guestOf, settingsOf, type Guest } from "../../proxmox/vm.ts";
-import type { DoctorFinding } from "../check.ts";
+import { guestOf, settingsOf, type Guest } from "../client/vm.ts";
+import type { DoctorFinding } from "./finding.ts";
 import { flag, nodesOf, type Host } from "./host.ts";
 
 const storageShape = z.object({

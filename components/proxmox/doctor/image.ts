@@ -1,7 +1,7 @@
-import type { ImagePlan } from "@isthmus/proxmox";
+import type { ImagePlan } from "../plan-types.ts";
 import { z } from "zod";
-import { ProxmoxRefusal } from "../../proxmox/api.ts";
-import type { DoctorFinding } from "../check.ts";
+import { ProxmoxRefusal } from "../client/api.ts";
+import type { DoctorFinding } from "./finding.ts";
 import type { Host } from "./host.ts";
 
 /** The host itself asks for the image's headers, as it is the one that downloads. */

@@ -1,0 +1,3 @@
+// The way into snapshot-main.ts.
+require("tsx/cjs");
+require("./snapshot-main.ts");
