@@ -1,4 +1,5 @@
 import { hasUserInfo, isthmus } from "@isthmus/core";
+import { witnessSchema } from "@isthmus/hosts";
 import { overlaySchema } from "@isthmus/overlay";
 import { z } from "zod";
 import { hostName, name } from "./shapes.ts";
@@ -51,6 +52,9 @@ export const fleetSchema = z.strictObject({
   domain: hostName.describe("The private DNS zone of the fleet; each site's zone is `<site>.<domain>`."),
   sites: z.array(name).min(1).describe("The sites, each with a file Pulumi.<site>.yaml."),
   overlay: overlaySchema.optional().describe("The network between the sites. Leave it out if there is only one site."),
+  witness: witnessSchema
+    .optional()
+    .describe("A machine at a third place that alerts when a site falls silent (docs/guide/witness.md). Default: none."),
   names: z
     .record(hostName, sharedName)
     .optional()

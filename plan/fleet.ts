@@ -40,6 +40,7 @@ import { checkRollouts } from "./rules/rollouts.ts";
 import { checkSharedNames } from "./rules/shared-names.ts";
 import { checkStartCircles } from "./rules/start-circles.ts";
 import { checkStateName } from "./rules/state-name.ts";
+import { checkWitness } from "./rules/witness.ts";
 import { withController } from "./overlay-controller.ts";
 import { neededSecrets } from "./secrets.ts";
 import { planServices } from "./service-plans.ts";
@@ -51,6 +52,7 @@ import { planSiteMachines } from "./stages/machines.ts";
 import { planOverlay, type OverlayPlan } from "./stages/overlay.ts";
 import { planPreparation } from "./stages/preparation.ts";
 import { planSiteServices, type NamesToTell, type StatedSite } from "./stages/services.ts";
+import { witnessOf } from "./witness.ts";
 
 /** Plans all sites together, as they share networks and names, and keep each other's backups. */
 export function planFleet(model: Model): FleetPlan {
@@ -110,6 +112,7 @@ export function planFleet(model: Model): FleetPlan {
     ...sites.flatMap(checkResolvers),
     ...checkLinks(sites, unfinished),
     ...checkReach(sites, model.fleet.overlay !== undefined),
+    ...checkWitness(model, sites),
     ...checkBudget(sites, footprint),
     ...checkDisks(sites, footprint),
     ...checkRollouts(sites, footprint),
@@ -147,6 +150,7 @@ function planSite(
   const cluster = planSiteCluster(stated.site, namesOnHosts(stated.site, stated.plans, names.all));
   const firewall = planFirewall({ ...model, site: stated.site, services: services.plan });
   const machines = planSiteMachines(stated.site, facts.domain, { services: services.plan, firewall });
+  const witness = witnessOf(stated.site, model);
   const plan: SitePlan = {
     site: statementOf(stated.site),
     facts,
@@ -156,9 +160,10 @@ function planSite(
     ...(firewall === undefined ? {} : { firewall }),
     cluster: cluster.plan,
     services: services.plan,
+    ...(witness === undefined ? {} : { witness }),
     dnsRecords: records,
     links: linksOf(services.plan),
-    secrets: neededSecrets(stated.site, services.plan, overlay),
+    secrets: neededSecrets(stated.site, services.plan, { overlay, witness }),
   };
   // VMs that stand apart are told once.
   const api = machines.findings.length > 0 ? [] : checkApiAddress(plan);

@@ -1,6 +1,7 @@
 import type { Assessment, FleetFootprint } from "@isthmus/availability";
 import type { Finding, SiteFacts } from "@isthmus/core";
 import type { FirewallPlan } from "@isthmus/firewall";
+import type { WitnessPlan } from "@isthmus/hosts";
 import type { ClusterPlan } from "@isthmus/k3s";
 import type { ConfiguredService } from "../config/configured-service.ts";
 import type { Model, SiteModel } from "../config/load.ts";
@@ -47,6 +48,8 @@ export interface SitePlan {
   readonly firewall?: FirewallPlan;
   readonly cluster: ClusterPlan;
   readonly services: readonly ServicePlan[];
+  /** Only at the site that manages the fleet's witness. */
+  readonly witness?: WitnessPlan;
   readonly dnsRecords: readonly DnsRecord[];
   /** What waits for other sites on a first `up`. */
   readonly links: readonly Link[];

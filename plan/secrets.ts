@@ -1,4 +1,5 @@
 import { referencesIn, unique } from "@isthmus/core";
+import type { WitnessPlan } from "@isthmus/hosts";
 import { overlayKey } from "@isthmus/overlay";
 import type { SiteModel } from "../config/load.ts";
 import type { ServicePlan } from "./service-plans.ts";
@@ -16,11 +17,14 @@ export interface NeededSecret {
 export function neededSecrets(
   site: SiteModel,
   services: readonly ServicePlan[],
-  overlay?: Pick<OverlayPlan, "join">,
+  { overlay, witness }: { readonly overlay?: OverlayPlan | undefined; readonly witness?: WitnessPlan | undefined } = {},
 ): NeededSecret[] {
   const joining =
     overlay?.join?.provider !== "tailscale" ? [] : [{ name: overlayKey, for: "machines that join the overlay" }];
-  const uses = [...machineSecrets(site), ...joining, ...services.flatMap(serviceSecrets)];
+  const alerts = Object.values(witness?.alerts ?? {}).flatMap((name) =>
+    name === undefined ? [] : [{ name, for: "alerts of the witness" }],
+  );
+  const uses = [...machineSecrets(site), ...joining, ...alerts, ...services.flatMap(serviceSecrets)];
   return unique(uses.map(({ name }) => name))
     .sort()
     .map((name) => ({

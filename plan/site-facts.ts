@@ -10,6 +10,7 @@ import {
   type SnapshotFacts,
 } from "@isthmus/core";
 import { kubeVipAlerts, kubeVipDashboard } from "@isthmus/k3s";
+import { heartbeatUrl } from "@isthmus/hosts";
 import type { Model, SiteModel } from "../config/load.ts";
 import type { SiteStatement } from "./plans.ts";
 
@@ -43,6 +44,7 @@ export function siteFacts(site: SiteModel, model: Model): SiteFacts {
       .filter(({ name }) => name !== site.name)
       .map(({ name, nodes }) => ({ name, domain: domainOf(name), nodes: nodesOnOverlay(nodes) })),
     alerts: [...alerts, ...(hasKubeVip ? kubeVipAlerts : [])],
+    ...(model.fleet.witness && { witnessUrl: heartbeatUrl(model.fleet.witness, site.name) }),
     scrapes: site.services.flatMap(({ service, instance, namespace }) =>
       service.scrape === undefined ? [] : [{ instance, namespace, ...service.scrape({ instance, namespace }) }],
     ),

@@ -14,6 +14,7 @@ import { buildMachines } from "./stages/machines.ts";
 import { buildOverlay } from "./stages/overlay.ts";
 import { buildPreparation } from "./stages/preparation.ts";
 import { buildServices } from "./stages/services.ts";
+import { buildWitness } from "./stages/witness.ts";
 
 export interface SiteInputs {
   readonly plan: SitePlan;
@@ -52,6 +53,7 @@ export function buildSite({
   const joined = buildOverlay(plan, { secret, parent, machines, prepared, before: membersBefore, peers });
   const after = buildFirewall(plan, { secret, parent, machines, prepared, joined: joined?.members });
   const { cluster, kubeconfig, provider } = buildCluster(plan, { secret, parent, machines, after, apiAt, before });
+  buildWitness(plan, { secret, parent, after: [cluster.complete] });
   const known = knownValues(plan, { secret, parent, peers });
   const { keys, made } = buildServices({ site, services: plan.services, ...known, provider, cluster, parent, mirror });
   return outputsOf(plan, {

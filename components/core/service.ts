@@ -156,6 +156,8 @@ export interface SiteFacts {
     readonly drainSeconds?: number | undefined;
   };
   readonly peers: readonly PeerFacts[];
+  /** Where it tells the fleet's witness that it is alive. Absent: there is none. */
+  readonly witnessUrl?: string;
   /** What its services want a person to be told of. */
   readonly alerts: readonly Alert[];
   readonly scrapes: readonly (Scrape & { readonly instance: string; readonly namespace: string })[];

@@ -12,3 +12,6 @@ export { planHost, prepareParameters, type HostPlan } from "./host-plan.ts";
 export { hostSchema, jumpHostSchema, linuxUser } from "./schema.ts";
 export { hostScripts } from "./scripts.ts";
 export { mountShape, prepareSettings } from "./settings.ts";
+export { heartbeatUrl, planWitness, witnessPort, type WitnessPlan } from "./witness/plan.ts";
+export { witnessSchema } from "./witness/schema.ts";
+export { witnessParameters } from "./witness/units.ts";

@@ -9,4 +9,5 @@ export const hostScripts = {
   identify: loadScript(part("identity"), file("identify")),
   measure: loadScript(part("sizes"), file("measure")),
   prepare: loadScript(part("changes"), part("identity"), part("sizes"), ...steps, file("prepare")),
+  witness: loadScript(part("changes"), part("packages"), part("sshd"), file("witness")),
 } as const;

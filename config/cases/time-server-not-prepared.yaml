@@ -8,7 +8,7 @@ misspelt:
   - rule: time-server-not-prepared
     file: Pulumi.home.yaml
     line: 8
-    path: prepare.serveTime[0]
+    path: prepare.serveTime.0
     value: '"pi1"'
     problem: '"pi1" is not a node of home'
     fix: 'did you mean `pi-1`? Known: pi-1, pi-2, pi-3'
@@ -23,7 +23,7 @@ an-address:
   - rule: time-server-not-prepared
     file: Pulumi.home.yaml
     line: 8
-    path: prepare.serveTime[0]
+    path: prepare.serveTime.0
     value: '"192.168.1.1"'
     problem: '"192.168.1.1" is not a node of home'
     fix: 'write `pi-1`, `pi-2` or `pi-3`'
@@ -41,7 +41,7 @@ left-out:
   - rule: time-server-not-prepared
     file: Pulumi.home.yaml
     line: 8
-    path: prepare.serveTime[0]
+    path: prepare.serveTime.0
     value: '"pi-2"'
     problem: '"pi-2" gets no chrony, because it is not prepared'
     fix: 'did you mean `pi-1`? Known: pi-1, pi-3'

@@ -76,7 +76,7 @@ export interface Held {
 
 /** Every address is in its network and used once; pools do not overlap; each VIP has a network of its own. */
 export function checkAddresses(model: Model): Finding[] {
-  const held = [...model.sites.flatMap((site) => heldBySite(site)), ...givenByController(model)];
+  const held = [...model.sites.flatMap((site) => heldBySite(site)), ...givenByController(model), ...heldByWitness(model)];
   return [
     ...model.sites.flatMap((site) => outsideNetworks(site, model)),
     ...clashes(held, isReusedIn(model)),
@@ -137,6 +137,9 @@ function givenByController({ fleet: { overlay } }: Model): Held[] {
     ...behind,
   ];
 }
+
+const heldByWitness = ({ fleet: { witness } }: Model): Held[] =>
+  witness === undefined ? [] : [holds("the witness", witness.overlay, `${fleetFile}#/witness/overlay`)];
 
 function apiVip(site: SiteModel): Held[] {
   const { api } = site.kubernetes;

@@ -77,7 +77,7 @@ vault:
     A Vault at each site. Of five voters three are at site A: without them nobody leads, and site B could not read either.
 vault-witness:
   says: the fifth voter at a third place
-  waits-for: a third place
+  waits-for: one Vault over both sites
 vault-unseal:
   says: unsealed by another Vault
   shows: >-

@@ -28,12 +28,17 @@ export function buildMachines(
 export const sshKeyOf = ({ ssh }: SitePlan["site"], secret: StageOptions["secret"]): Input<string> =>
   ssh.agent === true ? "" : secret(ssh.privateKey);
 
+/** The passphrase of that key, or the agent; neither where the key is enough. */
+export const loginOf = (ssh: SitePlan["site"]["ssh"], secret: StageOptions["secret"]): Pick<MachineConnection, "login"> => ({
+  ...(ssh.passphrase !== undefined && { login: { passphrase: secret(ssh.passphrase) } }),
+  ...(ssh.agent === true && { login: { agent: ssh.agent } }),
+});
+
 /** Adds what the site says of all its connections: jump host, and passphrase or agent. */
 function withLogin(machines: Machines, { ssh }: SitePlan["site"], secret: StageOptions["secret"]): Machines {
   const shared = {
     ...(ssh.jumpHost && { jumpHost: { ...ssh.jumpHost, user: ssh.jumpHost.user ?? ssh.user } }),
-    ...(ssh.passphrase !== undefined && { login: { passphrase: secret(ssh.passphrase) } }),
-    ...(ssh.agent === true && { login: { agent: ssh.agent } }),
+    ...loginOf(ssh, secret),
   };
   if (Object.keys(shared).length === 0) return machines;
   return Object.fromEntries(Object.entries(machines).map(([name, machine]) => [name, { ...machine, ...shared }]));

@@ -1,4 +1,4 @@
-import { prepareParameters } from "@isthmus/hosts";
+import { prepareParameters, witnessParameters } from "@isthmus/hosts";
 import { plannedNodes, registriesFile } from "@isthmus/k3s";
 import { maskedUserData, renderMetaData } from "@isthmus/proxmox";
 import { assignments } from "@isthmus/remote/script";
@@ -13,7 +13,7 @@ export interface MachineFile {
 }
 
 /** What cloud-init is told of each VM, the firewall's rules, and k3s' files on every node. */
-export function machineFiles({ machines, preparation, cluster, firewall }: SitePlan): MachineFile[] {
+export function machineFiles({ machines, preparation, cluster, firewall, witness }: SitePlan): MachineFile[] {
   const registries = registriesOf(cluster);
   return [
     ...(machines.virtual?.vms ?? []).flatMap(({ name: node, userData, metaData }) => [
@@ -25,6 +25,9 @@ export function machineFiles({ machines, preparation, cluster, firewall }: SiteP
       path: "prepare.env",
       content: assignments(prepareParameters(host)),
     })),
+    ...(witness === undefined
+      ? []
+      : [{ node: witness.machine.name, path: "witness.env", content: assignments(witnessParameters(witness)) }]),
     ...(firewall?.nodes ?? []).map(({ node, rules }) => ({ node, path: "/etc/isthmus/firewall.nft", content: rules })),
     ...plannedNodes(cluster).flatMap(({ node, files }) =>
       [...files, ...registries].map(({ path, content }) => ({ node: node.name, path, content })),

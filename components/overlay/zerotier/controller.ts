@@ -43,7 +43,7 @@ export function planController(
     ipAssignmentPools: others === undefined ? [] : [{ ipRangeStart: others.first, ipRangeEnd: others.last }],
     rules: controllerRules(sites, reach, controller),
   };
-  const members = sites.flatMap(({ site, addresses }) =>
+  const members = sites.filter(({ isGuest }) => !isGuest).flatMap(({ site, addresses }) =>
     Object.entries(addresses).map(([name, address]) => ({ site, node: name, address })),
   );
   const fleet = members.map(nameOf);

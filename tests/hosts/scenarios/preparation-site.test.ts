@@ -1,4 +1,7 @@
-/** From `isthmus init` to a cluster: the real program and engine, fresh machines, a jump host, and a key with a passphrase. */
+/**
+ * From `isthmus init` to a cluster: the real program and engine, fresh machines, a jump host, and a key with a passphrase.
+ * With ISTHMUS_COMMAND_PROVIDER, the real `command` provider has to give the same results as the simulated one (../README.md).
+ */
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -41,7 +44,9 @@ describe("a new fleet of fresh machines behind a jump host", function () {
     // A version whose real checksums Isthmus does not know, so that a stack file may state those of the stand-in.
     site = await TestSite.create({ nodes, spare: ["jump"], k3s: await k3sVersions(["v1.34.99+k3s1"]) });
     const env = { ISTHMUS_SESSIONS: file("sessions"), SSH_AUTH_SOCK: file("agent") };
-    fleet = Fleet.create({ program: repository, executor: join(repository, "tests/kits/site/ssh-executor.ts"), env });
+    const executor = join(repository, "tests/kits/site/ssh-executor.ts");
+    const commandProvider = process.env["ISTHMUS_COMMAND_PROVIDER"];
+    fleet = Fleet.create({ program: repository, executor, commandProvider, env });
     await Promise.all([install(site.host("server-1"), "raspberry-pi-os"), install(site.host("agent-1"), "arch")]);
     void execa("ssh-agent", ["-D", "-a", file("agent")], { cancelSignal: stopAgent.signal, reject: false });
     await until("the agent listens", () => existsSync(file("agent")));

@@ -37,6 +37,8 @@ export interface WorkspaceOptions {
   readonly program: string;
   /** A module that exports `executor`, in place of the table. */
   readonly executor?: string;
+  /** The real `pulumi-resource-command`, in place of the simulated one and its executor. */
+  readonly commandProvider?: string | undefined;
   readonly env?: Readonly<Record<string, string>>;
 }
 
@@ -59,6 +61,7 @@ export function createWorkspace(options: WorkspaceOptions): Workspace {
   bundle(resolve(import.meta.dirname, "../providers/provider.ts"), join(root, "provider.mjs"));
   if (options.executor !== undefined) bundle(resolve(options.executor), join(root, "executor.mjs"));
   for (const name of PACKAGES) writeProvider({ root, bin, name });
+  if (options.commandProvider !== undefined) useRealCommands(options.commandProvider, bin, folder("noting"));
   linkProgram(resolve(options.program), program);
   const sim = { ISTHMUS_SIM_STORE: world, ISTHMUS_SIM_FAULTS: faults, ISTHMUS_SIM_ANSWERS: answers };
   const executor = options.executor === undefined ? {} : { ISTHMUS_SIM_EXECUTOR: join(root, "executor.mjs") };
@@ -130,6 +133,13 @@ function writeProvider({ root, bin, name }: ProviderScript): void {
   const start = `exec '${process.execPath}' '${join(root, "provider.mjs")}' --package ${name} --version ${sdkVersion(name)} "$@"`;
   writeFileSync(file, `#!/bin/sh\n${start}\n`);
   chmodSync(file, 0o755);
+}
+
+/** The `node` that it finds notes each script in the file that ISTHMUS_SESSIONS names, as the executor of test hosts does. */
+function useRealCommands(provider: string, bin: string, noting: string): void {
+  const note = `echo "\${ISTHMUS_COMMAND##* }" >>"\${ISTHMUS_SESSIONS:-/dev/null}"`;
+  writeFileSync(join(noting, "node"), `#!/bin/sh\n${note}\nexec '${process.execPath}' "$@"\n`, { mode: 0o755 });
+  writeFileSync(join(bin, "pulumi-resource-command"), `#!/bin/sh\nPATH='${noting}':$PATH exec '${resolve(provider)}' "$@"\n`);
 }
 
 /** The engine compares a plugin's version with its SDK's; for a package whose SDK is not used here, any serves. */

@@ -37,10 +37,18 @@ export function useLab(names: readonly string[], files: () => readonly SharedFil
   return { host: (name) => lab?.host(name) ?? assert.fail("there is no lab"), disks };
 }
 
-export function runScript({ name, connection }: Host, script: Script, parameters: Parameters): Promise<RunResult> {
-  const call = { script, host: name, parameters, secretNames: [], user: "root" };
+export function runScript(host: Host, script: Script, parameters: Parameters): Promise<RunResult> {
+  return runWithSecrets(host, { script, parameters }, {});
+}
+
+export function runWithSecrets(
+  { name, connection }: Host,
+  what: { readonly script: Script; readonly parameters: Parameters },
+  secrets: Readonly<Record<string, string>>,
+): Promise<RunResult> {
+  const call = { ...what, host: name, secretNames: Object.keys(secrets), user: "root" };
   return runAsTold({
-    stdin: `${JSON.stringify([{ name, ...connection }])}\n${renderInput(call, {})}`,
+    stdin: `${JSON.stringify([{ name, ...connection }])}\n${renderInput(call, secrets)}`,
     environment: { ISTHMUS_COMMAND: renderCommand(call), ISTHMUS_RECONNECTS: "1" },
   });
 }

@@ -25,10 +25,11 @@ need_packages() {
 install_packages() {
   local log=$RECORD/packages.log manager=pacman advice='run pacman -Syu there if its package database is out of date'
   if has apt-get; then manager=apt advice='make sure that apt-get update works there'; fi
+  [ "${SETTINGS_KEY:-prepare}" != prepare ] || advice="check the names in \`prepare.packages\`, and $advice"
   put "$log" 0600 ''
   if (umask 022 && "install_with_$manager" "$@") >>"$log" 2>&1; then return 0; fi
   fail "$* could not be installed ($({ grep -E '^(E:|error:|dpkg: error)' "$log" || true; } | tail -n 1))" \
-    "check the names in \`prepare.packages\`, and $advice; the full output is in $log"
+    "$advice; the full output is in $log"
 }
 
 install_with_apt() {

@@ -20,7 +20,7 @@ check_sshd() {
   local said
   [ "$HARDEN_SSH" = true ] || return 0
   said=$(sshd -t -o PasswordAuthentication=no -o KbdInteractiveAuthentication=no 2>&1) ||
-    obstacle "sshd would not start with passwords turned off (${said%%[$'\r\n']*})" "correct /etc/ssh/sshd_config, or set \`prepare.hardenSsh\` to \`false\`"
+    obstacle "sshd would not start with passwords turned off (${said%%[$'\r\n']*})" "correct /etc/ssh/sshd_config, or set \`${SETTINGS_KEY:-prepare}.hardenSsh\` to \`false\`"
 }
 
 # Whoever removes the trial's file decides: this connection keeps the settings, the unit takes them back.
@@ -36,7 +36,7 @@ prepare_sshd() {
   elif [ -e "$SSHD_TRIAL.failed" ] && applying; then
     rm "$SSHD_TRIAL.failed"
     fail "no new SSH connection came within $TRIAL_SECONDS seconds after passwords were turned off, so they are on again" \
-      "if the run was interrupted, run it again; otherwise read sshd's journal there, or set \`prepare.hardenSsh\` to \`false\`"
+      "if the run was interrupted, run it again; otherwise read sshd's journal there, or set \`${SETTINGS_KEY:-prepare}.hardenSsh\` to \`false\`"
   elif [ -e "$SSHD_TRIAL" ] || accepts_passwords; then
     change 'turn off SSH logins by password' try_sshd
     if applying; then reconnect; fi

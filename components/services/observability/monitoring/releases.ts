@@ -88,7 +88,7 @@ function alertmanagerSpec(context: MonitoringContext): Values {
   };
 }
 
-function alertRouting({ instance, args, needs }: MonitoringContext): Values {
+function alertRouting({ instance, args, needs, site }: MonitoringContext): Values {
   const { discord, mail, webhook, watchdog } = args.alerts ?? {};
   const names = monitoringNames(instance);
   const kept = (name: string, key: string): string => `/etc/alertmanager/secrets/${name}/${key}`;
@@ -103,12 +103,16 @@ function alertRouting({ instance, args, needs }: MonitoringContext): Values {
       ? {}
       : { email_configs: [byMail(needs.get("mail"), { to: mail.to, password: kept(names.mail, "password") })] }),
   };
+  const watchdogs = [
+    ...(watchdog === undefined ? [] : [{ url_file: kept(names.watchdog, "url"), send_resolved: false }]),
+    ...(site.witnessUrl === undefined ? [] : [{ url: site.witnessUrl, send_resolved: false }]),
+  ];
   return {
     route: {
       group_by: ["alertname", "site"],
       receiver: args.alerts === undefined ? "null" : people,
       routes: [
-        ...(watchdog === undefined ? [] : [{ receiver: outside, ...everyMinute, matchers: ["alertname = Watchdog"] }]),
+        ...(watchdogs.length === 0 ? [] : [{ receiver: outside, ...everyMinute, matchers: ["alertname = Watchdog"] }]),
         // Watchdog always fires: it proves that alerts work, and is no news.
         { receiver: "null", matchers: ['alertname =~ "Watchdog|InfoInhibitor"'] },
       ],
@@ -116,9 +120,7 @@ function alertRouting({ instance, args, needs }: MonitoringContext): Values {
     receivers: [
       { name: "null" },
       ...(Object.keys(ways).length === 0 ? [] : [{ name: people, ...ways }]),
-      ...(watchdog === undefined
-        ? []
-        : [{ name: outside, webhook_configs: [{ url_file: kept(names.watchdog, "url"), send_resolved: false }] }]),
+      ...(watchdogs.length === 0 ? [] : [{ name: outside, webhook_configs: watchdogs }]),
     ],
   };
 }

@@ -1,6 +1,7 @@
 """One service: its process, its state, and the rules by which systemd starts, watches and restarts it."""
 
 import os
+import shutil
 import signal
 import socket
 import struct
@@ -12,6 +13,7 @@ import journal
 import reaper
 import units
 
+NOBODY = 65534
 
 
 class Service:
@@ -83,10 +85,11 @@ class Service:
         kind = self.unit.value("Type", "simple")
         if kind == "notify":
             env["NOTIFY_SOCKET"] = self._notify_socket(generation)
+        account = self._dynamic_user(env) if self.unit.value("DynamicUser", "no") == "yes" else {}
         argv = units.expanded(self.unit.commands("ExecStart")[0][1], env)
         self.process = subprocess.Popen(  # pylint: disable=consider-using-with
             argv, env=env, cwd=self.unit.value("WorkingDirectory", "/"), stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, start_new_session=True)
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, start_new_session=True, **account)
         self.main_pid, self.started_at = self.process.pid, time.time()
         threading.Thread(target=self._copy_output, args=(self.process, os.path.basename(argv[0])), daemon=True).start()
         if kind in ("simple", "exec"):
@@ -94,6 +97,16 @@ class Service:
         limit = self.unit.span("TimeoutStartSec", "90s")
         if kind == "notify" and limit is not None:
             threading.Timer(limit, self._start_timed_out, args=(generation,)).start()
+
+    def _dynamic_user(self, env):
+        """Nobody runs it, with its state directory and a copy of its credentials. The rest of the sandbox is not played."""
+        env["CREDENTIALS_DIRECTORY"] = f"/run/credentials/{self.unit.name}"
+        for folder in [env["CREDENTIALS_DIRECTORY"]] + [f"/var/lib/{name}" for name in self.unit.values("StateDirectory")]:
+            os.makedirs(folder, exist_ok=True)
+            os.chown(folder, NOBODY, NOBODY)
+        for name, source in (line.split(":", 1) for line in self.unit.values("LoadCredential")):
+            shutil.copy(source, os.path.join(env["CREDENTIALS_DIRECTORY"], name))
+        return {"user": NOBODY, "group": NOBODY, "extra_groups": []}
 
     def running(self):
         self.log(f"Started {self.unit.value('Unit.Description', self.unit.name)}.")
