@@ -1,4 +1,5 @@
-import type { ProxmoxCluster, VmPlan } from "../plan-types.ts";
+import type { ProxmoxCluster } from "../clusters.ts";
+import type { VmPlan } from "../plan-types.ts";
 import { z } from "zod";
 import type { Connected } from "../client/connected.ts";
 
