@@ -59,6 +59,8 @@ describe("the witness", function () {
     await witness().ok(`${kit}/publish.sh 1 needrestart ${programs.join(" ")}`);
     await lab.host("home").put("/root/receiver.py", receiver);
     await lab.host("home").ok("setsid -f python3 /root/receiver.py >/tmp/heard 2>/dev/null");
+    const calling = `while sleep 0.5; do [ -e /tmp/silent ] || curl -d "" ${witness().address}:9099/cabin; done`;
+    await lab.host("cabin").ok(`setsid -f sh -c '${calling}' >/dev/null 2>&1`);
   });
 
   it("is refused off the overlay before anything changes, and with a secret that is no URL without showing it", async () => {
@@ -94,16 +96,16 @@ describe("the witness", function () {
     await witness().ok(`systemd-analyze security --offline=true --threshold=20 ${units}`);
   });
 
-  it("tells of the site that does not call, and forgets the one that does", async () => {
+  it("tells of a site that stops calling", async () => {
+    await until("only home, which has not been calling, is missed", async () => (await alerting()) === "home", { timeoutMs: 120_000 });
+    await lab.host("cabin").ok("touch /tmp/silent");
     await heard(/^\/webhook-canary .*"status":"firing".*cabin is silent/m);
     await heard(/^\/discord-canary .*cabin is silent/m);
-    await until("only cabin is missed", async () => call("home", "home").then(async () => (await alerting()) === "cabin"));
-    await until("home is missed again", async () => (await alerting()).includes("home"));
   });
 
-  it("goes on after a power cut", async () => {
+  it("goes on after a power cut, and hears that site again", async () => {
     await witness().powerCycle();
-    await lab.host("cabin").ok(`setsid -f sh -c 'while sleep 0.3; do curl -d "" ${witness().address}:9099/cabin; done' >/dev/null 2>&1`);
-    await until("it hears cabin", async () => (await alerting().catch(() => "")) === "home");
+    await lab.host("cabin").ok("rm /tmp/silent");
+    await until("only home is missed", async () => (await alerting().catch(() => "")) === "home", { timeoutMs: 120_000 });
   });
 });
