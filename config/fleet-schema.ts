@@ -54,7 +54,9 @@ export const fleetSchema = z.strictObject({
   overlay: overlaySchema.optional().describe("The network between the sites. Leave it out if there is only one site."),
   witness: witnessSchema
     .optional()
-    .describe("A machine at a third place that alerts when a site falls silent (docs/guide/witness.md). Default: none."),
+    .describe(
+      "A machine at a third place that alerts when a site falls silent (docs/guide/witness.md). Default: none.",
+    ),
   names: z
     .record(hostName, sharedName)
     .optional()

@@ -34,9 +34,17 @@ describe("the witness in the plan", () => {
 
   it("is let through by the fleet's own ZeroTier controller, SSH too, and is left to its owner as a member", () => {
     const withController = "0/24, controller: { site: home, node: home-1 } }";
-    const [site] = fleetWith("with-a-witness", [{ file: "Pulumi.yaml", replace: "0/24 }", with: withController }]).sites;
+    const [site] = fleetWith("with-a-witness", [
+      { file: "Pulumi.yaml", replace: "0/24 }", with: withController },
+    ]).sites;
     const { members = [], parameters = {} } = site?.overlay?.controller ?? {};
     const ports = [...String(parameters["SETTINGS"]).matchAll(/10\.147\.17\.99\/32.*?"start":(\d+)/g)];
-    assert.deepEqual([ports.map(([, port]) => port), members.map(({ node }) => node)], [["9099", "22"], ["home-1", "cabin-1"]]);
+    assert.deepEqual(
+      [ports.map(([, port]) => port), members.map(({ node }) => node)],
+      [
+        ["9099", "22"],
+        ["home-1", "cabin-1"],
+      ],
+    );
   });
 });

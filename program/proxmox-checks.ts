@@ -26,7 +26,9 @@ export interface ProxmoxChecksArgs {
  */
 export async function checkProxmox({ plan, own, reveal }: ProxmoxChecksArgs): Promise<readonly string[]> {
   // Not by `import()`: the program itself is required (decision 0009).
-  const { ProxmoxApi, examine, restoredVms } = createRequire(import.meta.url)("@isthmus/proxmox/client") as typeof client;
+  const { ProxmoxApi, examine, restoredVms } = createRequire(import.meta.url)(
+    "@isthmus/proxmox/client",
+  ) as typeof client;
   const built = builtIn(own);
   const replaced = replacementsOf(plan, built).map(({ name }) => name);
   // What is wrong with an existing VM, such as a backup's lock, is no reason not to create another, or to rebuild it.

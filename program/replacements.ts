@@ -12,7 +12,10 @@ import type { ResourceOutputs, StackRead } from "./peers.ts";
 export const consentVariable = "ISTHMUS_REPLACE";
 
 /** What was built before, as the stack's own outputs say it: it spares reading the state of every resource. */
-export const builtVms = z.record(z.string(), z.object({ vmId: z.number(), rebuild: z.string(), proxmoxNode: z.string() }));
+export const builtVms = z.record(
+  z.string(),
+  z.object({ vmId: z.number(), rebuild: z.string(), proxmoxNode: z.string() }),
+);
 
 /** What the next run finds under `vms` in this stack's outputs. */
 export function vmsToRemember({ machines }: SitePlan): z.input<typeof builtVms> {

@@ -6,7 +6,8 @@ import { chronyDirectives, planTime, type SiteTime, type TimePlan } from "./time
 import type { Twin } from "./twins.ts";
 
 /** How one existing machine is prepared. */
-export interface HostPlan extends Omit<PrepareSettings, "packages" | "httpProxy" | "timeServers" | "serveTime">, TimePlan {
+export interface HostPlan
+  extends Omit<PrepareSettings, "packages" | "httpProxy" | "timeServers" | "serveTime">, TimePlan {
   readonly node: Pick<Node, "name" | "architecture" | "cpu" | "memory" | "disks">;
   readonly packages: Packages;
   /** Whether volumes are attached over iSCSI, as Longhorn's are. */

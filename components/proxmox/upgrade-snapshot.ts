@@ -50,7 +50,13 @@ export class UpgradeSnapshots extends ComponentResource {
     const command = (verb: string, rerunOn: Input<string>, dependsOn: readonly Resource[]) =>
       new Command(
         `${this.#name}-${verb}-${node}`,
-        { create: `node ${program} ${verb}`, stdin, environment: { ISTHMUS_RERUN_ON: rerunOn }, logging: "none", addPreviousOutputInEnv: false },
+        {
+          create: `node ${program} ${verb}`,
+          stdin,
+          environment: { ISTHMUS_RERUN_ON: rerunOn },
+          logging: "none",
+          addPreviousOutputInEnv: false,
+        },
         { parent: this, provider: this.#provider, dependsOn: [...dependsOn] },
       );
     const taken = command("take", this.#args.version, after);
@@ -68,6 +74,8 @@ export class UpgradeSnapshots extends ComponentResource {
     if (found === undefined) return undefined;
     const description = useOfSnapshot(plan.neverRestored[node]);
     const token = output(secretValue(found.api.token.secret));
-    return secret(token.apply((value) => JSON.stringify({ ...found, token: value, description } satisfies SnapshotOrder)));
+    return secret(
+      token.apply((value) => JSON.stringify({ ...found, token: value, description } satisfies SnapshotOrder)),
+    );
   }
 }

@@ -76,7 +76,11 @@ export interface Held {
 
 /** Every address is in its network and used once; pools do not overlap; each VIP has a network of its own. */
 export function checkAddresses(model: Model): Finding[] {
-  const held = [...model.sites.flatMap((site) => heldBySite(site)), ...givenByController(model), ...heldByWitness(model)];
+  const held = [
+    ...model.sites.flatMap((site) => heldBySite(site)),
+    ...givenByController(model),
+    ...heldByWitness(model),
+  ];
   return [
     ...model.sites.flatMap((site) => outsideNetworks(site, model)),
     ...clashes(held, isReusedIn(model)),

@@ -21,7 +21,9 @@ export function checkWitness({ fleet, sites: stated }: Model, sites: readonly Si
   if (witness === undefined) return [];
   const [rule, at, address] = [witnessRule.id, below(witnessKey, "overlay"), `"${witness.overlay}"`];
   if (overlay === undefined)
-    return [{ rule, at, problem: `${address} is on no overlay`, fix: "add `overlay` to the fleet, or remove `witness`" }];
+    return [
+      { rule, at, problem: `${address} is on no overlay`, fix: "add `overlay` to the fleet, or remove `witness`" },
+    ];
   const cidr = overlayCidr(overlay);
   const nobody = {
     problem: `no site calls ${address}, because none has monitoring`,
@@ -34,7 +36,9 @@ export function checkWitness({ fleet, sites: stated }: Model, sites: readonly Si
   };
   return [
     ...(fleet.sites.includes(witness.managedBy) ? [] : [{ rule, ...unknown }]),
-    ...(cidr === undefined || contains(usableRange(cidr), witness.overlay) ? [] : [outside(witness.overlay, at, [cidr])]),
+    ...(cidr === undefined || contains(usableRange(cidr), witness.overlay)
+      ? []
+      : [outside(witness.overlay, at, [cidr])]),
     ...(stated.some(isWatched) ? sites.flatMap(offTheOverlay) : [{ rule, at, ...nobody }]),
   ];
 }

@@ -41,7 +41,9 @@ describe("nodes that serve time", () => {
       ],
     );
     assert.deepEqual(
-      site.firewall?.nodes.map(({ listens }) => listens.some(({ port, protocol }) => port === 123 && protocol === "udp")),
+      site.firewall?.nodes.map(({ listens }) =>
+        listens.some(({ port, protocol }) => port === 123 && protocol === "udp"),
+      ),
       [true, true, false],
     );
   });

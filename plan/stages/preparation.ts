@@ -29,7 +29,9 @@ export function planPreparation(
   };
   const hosts = nodes
     .filter(({ machine }) => machine?.prepared)
-    .map((node) => planHost(node, settings, { programs: [...(programs[node.name] ?? []), ...ofFirewall], direct, time }));
+    .map((node) =>
+      planHost(node, settings, { programs: [...(programs[node.name] ?? []), ...ofFirewall], direct, time }),
+    );
   return { programs, hosts };
 }
 

@@ -29,7 +29,10 @@ export const sshKeyOf = ({ ssh }: SitePlan["site"], secret: StageOptions["secret
   ssh.agent === true ? "" : secret(ssh.privateKey);
 
 /** The passphrase of that key, or the agent; neither where the key is enough. */
-export const loginOf = (ssh: SitePlan["site"]["ssh"], secret: StageOptions["secret"]): Pick<MachineConnection, "login"> => ({
+export const loginOf = (
+  ssh: SitePlan["site"]["ssh"],
+  secret: StageOptions["secret"],
+): Pick<MachineConnection, "login"> => ({
   ...(ssh.passphrase !== undefined && { login: { passphrase: secret(ssh.passphrase) } }),
   ...(ssh.agent === true && { login: { agent: ssh.agent } }),
 });

@@ -46,7 +46,9 @@ export function prometheusConfig({ silentSeconds }: WitnessPlan): string {
     global: { scrape_interval: interval, evaluation_interval: interval },
     rule_files: [`${folder}/rules.yaml`],
     alerting: { alertmanagers: [{ static_configs: [{ targets: [local.alertmanager] }] }] },
-    scrape_configs: [{ job_name: "heartbeats", honor_labels: true, static_configs: [{ targets: [local.pushgateway] }] }],
+    scrape_configs: [
+      { job_name: "heartbeats", honor_labels: true, static_configs: [{ targets: [local.pushgateway] }] },
+    ],
   }).trimEnd();
 }
 

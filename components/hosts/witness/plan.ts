@@ -11,7 +11,10 @@ export interface WatchedSite {
   readonly addresses: readonly string[];
 }
 
-export interface WitnessPlan extends Pick<WitnessSettings, "overlay" | "alerts" | "reboot" | "hardenSsh" | "generation"> {
+export interface WitnessPlan extends Pick<
+  WitnessSettings,
+  "overlay" | "alerts" | "reboot" | "hardenSsh" | "generation"
+> {
   readonly machine: KnownMachine;
   readonly sites: readonly WatchedSite[];
   readonly silentSeconds: number;

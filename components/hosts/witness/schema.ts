@@ -28,7 +28,11 @@ export const witnessSchema = z.strictObject({
     .describe("How long a site may be silent before the witness alerts. Default: 5m."),
   reboot: z.boolean().default(true).describe("Reboots it when a security update needs that. Default: true."),
   hardenSsh: z.boolean().default(true).describe("Turns off SSH logins by password, for all users. Default: true."),
-  generation: z.int().min(1).default(1).describe("Raise it to set it up again, such as after changes by hand. Default: 1."),
+  generation: z
+    .int()
+    .min(1)
+    .default(1)
+    .describe("Raise it to set it up again, such as after changes by hand. Default: 1."),
 });
 
 export type WitnessSettings = z.output<typeof witnessSchema>;

@@ -16,7 +16,10 @@ interface Program {
 
 const unitName = (name: string): string => `isthmus-witness-${name}`;
 const stateOf = (name: string): string => `/var/lib/${unitName(name)}`;
-const onlyWith = (...addresses: string[]) => ["IPAddressDeny=any", `IPAddressAllow=${["localhost", ...addresses].join(" ")}`];
+const onlyWith = (...addresses: string[]) => [
+  "IPAddressDeny=any",
+  `IPAddressAllow=${["localhost", ...addresses].join(" ")}`,
+];
 
 /** In a folder that only root may enter; systemd hands it to the unit. */
 const secretFile = `${folder}/private/alertmanager.yaml`;

@@ -23,7 +23,9 @@ export class Witness extends ComponentResource {
     const { plan, login, privateKey, secretValue, after } = args;
     const urls = all(
       Object.fromEntries(
-        Object.entries(plan.alerts).flatMap(([way, secret]) => (secret === undefined ? [] : [[way, secretValue(secret)]])),
+        Object.entries(plan.alerts).flatMap(([way, secret]) =>
+          secret === undefined ? [] : [[way, secretValue(secret)]],
+        ),
       ),
     );
     new RemoteScript(

@@ -28,7 +28,8 @@ export function tailscalePolicy(sites: readonly ReachedSite[], reach: readonly O
   const hosts = sites.flatMap(({ site, addresses }) =>
     Object.entries(addresses).map(([node, address]) => [`${site}-${node}`, address] as const),
   );
-  const others = (at: string): string[] => sites.filter(({ site, isGuest }) => site !== at && !isGuest).flatMap(namesOf);
+  const others = (at: string): string[] =>
+    sites.filter(({ site, isGuest }) => site !== at && !isGuest).flatMap(namesOf);
   const asked = sites
     .map((site) => ({ ...site, names: namesOf(site), ports: portsAt(site.site, reach) }))
     .filter(({ site, names, ports }) => names.length > 0 && ports.length > 0 && others(site).length > 0);

@@ -43,9 +43,11 @@ export function planController(
     ipAssignmentPools: others === undefined ? [] : [{ ipRangeStart: others.first, ipRangeEnd: others.last }],
     rules: controllerRules(sites, reach, controller),
   };
-  const members = sites.filter(({ isGuest }) => !isGuest).flatMap(({ site, addresses }) =>
-    Object.entries(addresses).map(([name, address]) => ({ site, node: name, address })),
-  );
+  const members = sites
+    .filter(({ isGuest }) => !isGuest)
+    .flatMap(({ site, addresses }) =>
+      Object.entries(addresses).map(([name, address]) => ({ site, node: name, address })),
+    );
   const fleet = members.map(nameOf);
   return {
     node,

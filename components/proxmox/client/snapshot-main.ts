@@ -25,6 +25,8 @@ async function main(): Promise<void> {
 
 main().catch((error: unknown) => {
   const because = error instanceof Error ? error.message : String(error);
-  process.stderr.write(`snapshot ${name}: ${because}\nFix that and run again, or remove \`proxmox.snapshotBeforeUpdate\`.\n`);
+  process.stderr.write(
+    `snapshot ${name}: ${because}\nFix that and run again, or remove \`proxmox.snapshotBeforeUpdate\`.\n`,
+  );
   process.exitCode = 1;
 });

@@ -40,7 +40,8 @@ describe("nodes that serve time", function () {
 
   it("do not get chrony where apt would remove more than systemd-timesyncd for it", async () => {
     const host = lab.host("ubuntu");
-    const needsIt = "Package: needs-it\nStatus: install ok installed\nVersion: 1\nArchitecture: all\nDepends: systemd-timesyncd\n\n";
+    const needsIt =
+      "Package: needs-it\nStatus: install ok installed\nVersion: 1\nArchitecture: all\nDepends: systemd-timesyncd\n\n";
     await host.ok("cp /var/lib/dpkg/status /root/; cat >>/var/lib/dpkg/status", { stdin: needsIt });
     assert.match(await refused(host, { time: time() }), /^chrony could not be installed .*remove is disabled/);
     await host.ok("cp /root/status /var/lib/dpkg/");

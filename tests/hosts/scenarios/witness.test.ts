@@ -25,7 +25,10 @@ http.server.HTTPServer(("", 8080), Handler).serve_forever()
 describe("the witness", function () {
   this.timeout(300_000);
   before(function () {
-    requireAll(this, packagesMissing({ "prometheus-pushgateway": "prometheus-pushgateway", amtool: "prometheus-alertmanager" }));
+    requireAll(
+      this,
+      packagesMissing({ "prometheus-pushgateway": "prometheus-pushgateway", amtool: "prometheus-alertmanager" }),
+    );
   });
   const lab = useLab(["witness", "home", "cabin"]);
   const witness = () => lab.host("witness");
@@ -33,7 +36,12 @@ describe("the witness", function () {
   function setUp({ overlay = witness().address, base = `http://${lab.host("home").address}:8080` } = {}) {
     const urls = { discord: `${base}/discord-canary`, webhook: `${base}/webhook-canary` };
     const machine = { hostKey: witness().connection.hostKey };
-    const settings = witnessSchema.parse({ managedBy: "home", overlay, machine, alerts: { discord: "a", webhook: "b" } });
+    const settings = witnessSchema.parse({
+      managedBy: "home",
+      overlay,
+      machine,
+      alerts: { discord: "a", webhook: "b" },
+    });
     const sites = ["home", "cabin"].map((name) => ({ name, addresses: [lab.host(name).address] }));
     const plan = { ...planWitness(settings, { sites, user: "root", from: "test#" }), silentSeconds: 4 };
     const secrets = { ALERTMANAGER_CONFIG: alertmanagerConfig(urls), ALERT_URLS: Object.values(urls).join("\n") };
@@ -42,7 +50,9 @@ describe("the witness", function () {
   const call = (from: string, site: string, method = "POST") =>
     lab
       .host(from)
-      .ok(`curl -s -o /dev/null -w '%{http_code}' -X ${method} --json '{"version":"4"}' ${heartbeatUrl({ overlay: witness().address }, site)}`);
+      .ok(
+        `curl -s -o /dev/null -w '%{http_code}' -X ${method} --json '{"version":"4"}' ${heartbeatUrl({ overlay: witness().address }, site)}`,
+      );
   const heard = (pattern: RegExp) =>
     until(`a message like ${String(pattern)}`, async () => pattern.test(await lab.host("home").ok("cat /tmp/heard")), {
       timeoutMs: 200_000,
@@ -85,7 +95,12 @@ describe("the witness", function () {
   it("opens one port, where a site can speak only for itself, and keeps its secrets from other users", async () => {
     const open = await printed(witness(), "ss -Hlntu | awk '$5 !~ /^127|:22$/ { print $5 }'");
     assert.equal(open, `${witness().address}:9099`);
-    const answers = [call("home", "home"), call("home", "cabin"), call("home", "metrics"), call("home", "home", "DELETE")];
+    const answers = [
+      call("home", "home"),
+      call("home", "cabin"),
+      call("home", "metrics"),
+      call("home", "home", "DELETE"),
+    ];
     assert.deepEqual(await Promise.all(answers), ["200", "403", "404", "405"]);
     await witness().ok("! setpriv --reuid 1 grep -rs canary /etc /var/lib/isthmus");
   });
@@ -97,7 +112,9 @@ describe("the witness", function () {
   });
 
   it("tells of a site that stops calling", async () => {
-    await until("only home, which has not been calling, is missed", async () => (await alerting()) === "home", { timeoutMs: 120_000 });
+    await until("only home, which has not been calling, is missed", async () => (await alerting()) === "home", {
+      timeoutMs: 120_000,
+    });
     await lab.host("cabin").ok("touch /tmp/silent");
     await heard(/^\/webhook-canary .*"status":"firing".*cabin is silent/m);
     await heard(/^\/discord-canary .*cabin is silent/m);
@@ -106,6 +123,8 @@ describe("the witness", function () {
   it("goes on after a power cut, and hears that site again", async () => {
     await witness().powerCycle();
     await lab.host("cabin").ok("rm /tmp/silent");
-    await until("only home is missed", async () => (await alerting().catch(() => "")) === "home", { timeoutMs: 120_000 });
+    await until("only home is missed", async () => (await alerting().catch(() => "")) === "home", {
+      timeoutMs: 120_000,
+    });
   });
 });

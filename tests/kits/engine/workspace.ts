@@ -139,7 +139,10 @@ function writeProvider({ root, bin, name }: ProviderScript): void {
 function useRealCommands(provider: string, bin: string, noting: string): void {
   const note = `echo "\${ISTHMUS_COMMAND##* }" >>"\${ISTHMUS_SESSIONS:-/dev/null}"`;
   writeFileSync(join(noting, "node"), `#!/bin/sh\n${note}\nexec '${process.execPath}' "$@"\n`, { mode: 0o755 });
-  writeFileSync(join(bin, "pulumi-resource-command"), `#!/bin/sh\nPATH='${noting}':$PATH exec '${resolve(provider)}' "$@"\n`);
+  writeFileSync(
+    join(bin, "pulumi-resource-command"),
+    `#!/bin/sh\nPATH='${noting}':$PATH exec '${resolve(provider)}' "$@"\n`,
+  );
 }
 
 /** The engine compares a plugin's version with its SDK's; for a package whose SDK is not used here, any serves. */

@@ -11,7 +11,10 @@ export const executor: Executor = {
   run: async (run) => {
     if (!run.command.includes("snapshot-main") || process.env["ISTHMUS_SIM_SNAPSHOTS"] === undefined)
       return table.run(run);
-    const { stdout, stderr, exitCode } = await execa("/bin/sh", ["-c", run.command], { input: run.stdin, reject: false });
+    const { stdout, stderr, exitCode } = await execa("/bin/sh", ["-c", run.command], {
+      input: run.stdin,
+      reject: false,
+    });
     return { stdout, stderr, exitCode: exitCode ?? 255 };
   },
 };

@@ -23,7 +23,10 @@ export interface Asked extends z.input<typeof prepareSettings> {
 }
 
 /** A lab and disks for the tests of the enclosing `describe`. */
-export function useLab(names: readonly string[], files: () => readonly SharedFile[] = () => []): { readonly host: (name: string) => Host; readonly disks: Disks } {
+export function useLab(
+  names: readonly string[],
+  files: () => readonly SharedFile[] = () => [],
+): { readonly host: (name: string) => Host; readonly disks: Disks } {
   const disks = new Disks();
   let lab: Lab | undefined;
   before(async function () {
