@@ -12,6 +12,8 @@ export function siteArgs(plan: SitePlan): SiteArgs {
     ...exception,
     from: below(site.from, "exceptions", String(index)),
   }));
+  // Whether routers encrypt what they pass between sites is not known.
+  const encryptedWitnessUrl = plan.overlay?.provider === "routed" ? undefined : facts.witnessUrl;
   return {
     site: facts.name,
     topology: facts.topology,
@@ -21,6 +23,7 @@ export function siteArgs(plan: SitePlan): SiteArgs {
     dnsRecords: plan.dnsRecords.map(({ name, type, ttl }) => ({ name, type, ttl })),
     ...(site.firewall === undefined || site.firewall === false ? {} : { firewall: true }),
     ...(exceptions.length === 0 ? {} : { exceptions }),
+    ...(encryptedWitnessUrl === undefined ? {} : { encryptedWitnessUrl }),
     from: site.from,
   };
 }

@@ -41,6 +41,8 @@ export interface SiteArgs {
   /** Violations of policies that the stack file accepts. Default: none. */
   readonly exceptions?: readonly (PolicyException & { readonly from: SourcePath })[] | undefined;
   readonly from: SourcePath;
+  /** The URL of the fleet's witness, if the overlay encrypts what is sent there. */
+  readonly encryptedWitnessUrl?: string;
 }
 
 /** Everything at one site; its args are what placement rules are checked against. */

@@ -31,6 +31,7 @@ export function peersOf(resource: PolicyResource, stack: StackView): readonly Pe
     .flatMap((node): Peer[] => {
       const at = placeOf(node);
       if (isUnknown(node.value)) return places.test(at) ? [{ at, unknown: true }] : [];
+      if (stack.once(encryptedByOverlay).has(String(node.value))) return [{ at }];
       const found = [...String(node.value).matchAll(inTheOpen)]
         .filter(([, , host = ""]) => !vocabularies.includes(host) && !isNear(host, stack))
         .map(([, scheme = "", host = "", port = ""]) => ({ at, open: `${scheme}${host}${port}` }));
@@ -60,6 +61,13 @@ function isNear(host: string, stack: StackView): boolean {
     (third === undefined && stack.once(namespaces).has(second))
   );
 }
+
+const encryptedByOverlay = (stack: StackView): ReadonlySet<string> =>
+  new Set(
+    [...stack.all()]
+      .filter(({ type }) => type === "isthmus:core:Site")
+      .flatMap(({ props }) => textAt(props, "encryptedWitnessUrl") ?? []),
+  );
 
 const namespaces = (stack: StackView): ReadonlySet<string> =>
   new Set(
