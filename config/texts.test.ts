@@ -14,6 +14,8 @@ const anyText: Readonly<Record<string, string>> = {
   "fleet.config.isthmus:fleet.value.overlay.controller.node": "the name of a node: config/rules/overlay-controller.ts",
   "fleet.config.isthmus:fleet.value.overlay.controller.bridged[].node":
     "the name of a node: config/rules/overlay-controller.ts",
+  "fleet.config.isthmus:fleet.value.witness.machine.hostKey": "a public key: components/core/host-key.ts",
+  "site.config.isthmus:site.prepare.serveTime[]": "the name of a node: config/rules/preparation.ts",
   "site.secretsprovider": "Pulumi's own",
   "site.encryptedkey": "Pulumi's own",
   "site.encryptionsalt": "Pulumi's own",

@@ -1,5 +1,5 @@
 import { familyOf, isUnknown, parseAddress } from "@isthmus/core";
-import { kubernetesKind, recordAt, textAt, type PolicyResource, type Props } from "../resource.ts";
+import { kubernetesKind, recordAt, siteType, textAt, type PolicyResource, type Props } from "../resource.ts";
 import type { StackView } from "../stack-view.ts";
 import { nodesOf, placeOf } from "../walk.ts";
 import { inputsOf } from "./inputs.ts";
@@ -65,7 +65,7 @@ function isNear(host: string, stack: StackView): boolean {
 const encryptedByOverlay = (stack: StackView): ReadonlySet<string> =>
   new Set(
     [...stack.all()]
-      .filter(({ type }) => type === "isthmus:core:Site")
+      .filter(({ type }) => type === siteType)
       .flatMap(({ props }) => textAt(props, "encryptedWitnessUrl") ?? []),
   );
 

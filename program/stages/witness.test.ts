@@ -25,6 +25,9 @@ describe("the witness stage", () => {
     const { fleet, plan } = home();
     refuseViolations(fleet, plan);
     const routed = { ...plan, overlay: { provider: "routed", members: [] } } as const;
-    assert.throws(() => refuseViolations({ ...fleet, sites: [routed] }, routed), /without encryption: http:..10.147.17.99/);
+    assert.throws(
+      () => refuseViolations({ ...fleet, sites: [routed] }, routed),
+      /without encryption: http:..10.147.17.99/,
+    );
   });
 });

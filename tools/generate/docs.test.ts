@@ -180,7 +180,7 @@ function placed(part: object): { readonly schema: string; readonly file: object 
 const serviceOf = (name: string, value: unknown): string => (value as { service?: string } | null)?.service ?? name;
 
 const serviceNames = new Set(catalogue.map(({ name }) => name));
-const fleetKeys = new Set(["domain", "sites", "overlay", "names", "state", "chartMirror"]);
+const fleetKeys = new Set(["domain", "sites", "overlay", "witness", "names", "state", "chartMirror"]);
 interface Properties {
   readonly properties: Readonly<Record<string, Properties>>;
 }
