@@ -115,6 +115,10 @@ describe("the witness", function () {
     await until("only home, which has not been calling, is missed", async () => (await alerting()) === "home", {
       timeoutMs: 120_000,
     });
+    // An alert that fires before that is sent again only after a minute.
+    await until("Prometheus has found Alertmanager", async () =>
+      (await witness().ok("curl -s 127.0.0.1:19090/api/v1/alertmanagers")).includes("19093"),
+    );
     await lab.host("cabin").ok("touch /tmp/silent");
     await heard(/^\/webhook-canary .*"status":"firing".*cabin is silent/m);
     await heard(/^\/discord-canary .*cabin is silent/m);
