@@ -3,7 +3,7 @@ const parallel = require("../parallel.cjs");
 
 /** The longest files take turns by day: together they take longer than all others. `--full` runs every one. */
 const byDay = [
-  ["faults-midway", "kills", "preparation-time"],
+  ["faults-midway", "kills", "preparation-time", "witness"],
   ["restore", "restore-s3", "airgap"],
   ["faults", "adoption", "preparation-faults"],
   ["maintenance", "fault-matrix", "fault-matrix-agents", "fault-matrix-verbs"],
