@@ -25,4 +25,5 @@ const longestFirst = [
   "config/mutations.test.ts",
 ];
 
-module.exports = { ...parallel(folders, longestFirst), timeout: 20_000 };
+// The limit ends what hangs, and measures nothing: on a new machine these tests share two cores with the builds of other programs.
+module.exports = { ...parallel(folders, longestFirst), timeout: 90_000 };
