@@ -1,6 +1,8 @@
 import { createHash } from "node:crypto";
 import type { Generated, GeneratedPart } from "@isthmus/core";
 import * as pulumi from "@pulumi/pulumi";
+import { unknown } from "@pulumi/pulumi/output.js";
+import { Stash } from "@pulumi/pulumi/stash.js";
 import { RandomPassword } from "@pulumi/random/randomPassword.js";
 import { PrivateKey } from "@pulumi/tls/privateKey.js";
 import { SelfSignedCert } from "@pulumi/tls/selfSignedCert.js";
@@ -72,6 +74,11 @@ export class GeneratedSecrets extends pulumi.ComponentResource {
         // Made once, with the password: each hash of it would be another one.
         bcrypt: pulumi.secret(password.bcryptHash),
       };
+    }
+    if (wanted.kind === "time") {
+      const input = pulumi.runtime.isDryRun() ? pulumi.output(unknown) : `${new Date().toISOString().slice(0, 19)}Z`;
+      const kept = new Stash(name, { input }, { parent: this, ignoreChanges: ["input"] });
+      return { time: kept.output as pulumi.Output<string> };
     }
     if (wanted.kind === "sshKey") {
       const pair = new PrivateKey(name, { algorithm: "ED25519" }, { parent: this });

@@ -32,11 +32,13 @@ export interface MadeObject {
  * `fingerprint`: a word that changes with the password, but does not reveal it. For pods that only read it when they start. `bcrypt`: its hash, as files
  * of users have it, such as `htpasswd`.
  */
-export type GeneratedPart = "password" | "fingerprint" | "bcrypt" | "certificate" | "privateKey" | "publicKey";
+export type GeneratedPart = "password" | "fingerprint" | "bcrypt" | "certificate" | "privateKey" | "publicKey" | "time";
 
 /** What the program generates once: a password, a CA of the site, a key whose certificate others encrypt with, or one by which a client or server is known. */
 export type Generated =
   | { readonly name: string; readonly kind: "password"; readonly length: number }
+  /** When it was first deployed, such as `2026-12-24T10:51:07Z`. It outlives the cluster. */
+  | { readonly name: string; readonly kind: "time" }
   /** Ed25519, both halves in OpenSSH's formats. */
   | { readonly name: string; readonly kind: "sshKey" }
   | {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { appendFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { run, until } from "../kits/lab/command.ts";
-import type { BackupLab } from "./backup-lab.ts";
+import { hoursAgo, type BackupLab } from "./backup-lab.ts";
 import { fails, whenFull, withOneBackup } from "./backup-suite.ts";
 import { whole } from "./mariadb-pods.ts";
 
@@ -52,6 +52,24 @@ describe("an application's backups under sabotage", function () {
     await fails(lab.run("test"), /has no backups/);
     await fails(lab.run("restore", { SNAPSHOT: "0a" }), /has no backups/);
     assert.equal(await lab.contents(), original);
+  });
+
+  it("empty bucket and empty volumes: only the state knows that this is no first installation", async () => {
+    const old = { "first-deployed": hoursAgo(7) };
+    const refused = /first deployed at 20.*but library is empty and the store has no backups/;
+    lab.tell(old);
+    await lab.admin("mc rm -r --force $REPO");
+    await doesNotStartEmpty(refused);
+    assert.equal(await lab.admin("mc ls -r store/backups"), "");
+    for (const told of [{ ...old, "start-empty-until": hoursAgo(1) }, { "first-deployed": "" }]) {
+      lab.tell(told);
+      await fails(lab.run("start"), /the store has no backups/);
+    }
+    lab.tell(old);
+    await lab.admin("mc mirror /tmp/good/keys $REPO/keys; mc cp /tmp/good/config $REPO/config");
+    await fails(lab.run("start"), refused);
+    lab.tell({ ...old, "start-empty-until": hoursAgo(-1) });
+    assert.match(whole(await lab.run("start")), /library has no backup yet and starts empty/);
   });
 
   it("repository without its config", async () => {

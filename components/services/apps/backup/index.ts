@@ -1,11 +1,13 @@
 import { readFileSync } from "node:fs";
 import {
   databaseEntries,
+  generated,
   joined,
   opaqueSecret,
   secret,
   type Backup,
   type BackupStoreOffer,
+  type Generated,
   type HookPod,
   type ObjectPlan,
 } from "@isthmus/core";
@@ -43,6 +45,7 @@ export function resticBackup(context: BackupContext, request: BackupRequest) {
       requests: stepRequests,
     })),
     objects: [...local, store, ...jobs],
+    generates: [{ name: backupNames(app.instance).firstDeployed, kind: "time" }] satisfies Generated[],
     findings: backupFindings(app),
     /** For the object of each guarded workload. */
     waits,
@@ -89,6 +92,7 @@ function scripts({ instance, namespace, from }: Application): ObjectPlan {
 
 function storeSecret(app: Application): ObjectPlan {
   const { endpoint, bucket, region, accessKey, secretKey, ca } = app.needs.get("backupStore");
+  const { startEmptyUntil } = app.settings;
   const server = typeof endpoint === "string" ? endpoint.replace(/\/+$/, "") : endpoint;
   const data = {
     repository: joined("s3:", server, `/${bucket}/restic/${app.site.name}/${app.instance}`),
@@ -97,6 +101,8 @@ function storeSecret(app: Application): ObjectPlan {
     "access-key": accessKey,
     "secret-key": secretKey,
     ...(ca === undefined ? {} : { "ca.crt": ca }),
+    "first-deployed": generated(backupNames(app.instance).firstDeployed, "time"),
+    ...(startEmptyUntil === undefined ? {} : { "start-empty-until": `${startEmptyUntil}T23:59:59Z` }),
   };
   return opaqueSecret(app, { id: "backup-store", name: backupNames(app.instance).store, data });
 }

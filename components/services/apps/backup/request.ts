@@ -33,6 +33,8 @@ export const backupNames = (instance: string) => ({
   scripts: `${instance}-backup-scripts`,
   store: `${instance}-backup-store`,
   database: (name: string) => `${instance}-backup-db-${name}`,
+  /** In the stack's state, where neither a lost cluster nor an emptied bucket removes it. */
+  firstDeployed: `${instance}-backups-first-deployed`,
   /** While this ConfigMap exists, neither the application nor a backup starts. `isthmus restore` creates it. */
   hold: `${instance}-restoring`,
 });

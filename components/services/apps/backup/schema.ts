@@ -43,6 +43,12 @@ export const resticShape = z
       })
       .prefault({})
       .describe("The restore test. Default: every Sunday."),
+    startEmptyUntil: z.iso
+      .date('a day in quotes, such as "2026-11-30"')
+      .optional()
+      .describe(
+        "Lets the application start empty until the end of this day, in UTC, if the store has no backup of it. Default: only in the 6 hours after its backups were first deployed.",
+      ),
     memory: shapes.bytes.default("1Gi").describe("Memory limit of a backup or restore. Default: 1Gi."),
     scratch: shapes.bytes
       .default("10Gi")

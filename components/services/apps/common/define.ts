@@ -15,6 +15,7 @@ import { claimsWritten } from "../own/definition.ts";
 import { ownSchema, type OwnArgs } from "../own/schema.ts";
 import { appAlerts } from "./alerts.ts";
 import type { App, Process, Volume } from "./app.ts";
+import { backupOf } from "./backup.ts";
 import { checkApp } from "./check.ts";
 import { withDevicePlugin } from "./device.ts";
 import { footprintOf, levelOf, privilegesOf } from "./footprint.ts";
@@ -53,7 +54,7 @@ export function defineApp<Args extends CommonArgs>(definition: AppDefinition<Arg
     provides: [],
     check: (context) => [...checkApp(app(context)), ...(definition.check?.(context) ?? [])],
     footprint: (context) => footprintOf(app(context)),
-    generates: (context) => definition.generates?.(context) ?? [],
+    generates: (context) => [...(definition.generates?.(context) ?? []), ...(backupOf(app(context))?.generates ?? [])],
     privileges: (context) => privilegesOf(app(context)),
     alerts: (context) => {
       const restic = resticOf(context.args)?.restic;

@@ -73,6 +73,7 @@ export const own = defineService<OwnArgs>({
     ...(callersAreKnown(context) ? {} : { callersNotKnown: true }),
     ...(context.args.chart === undefined ? {} : ofChart(context)),
   }),
+  generates: (context) => ownBackup(context)?.generates ?? [],
   privileges: ({ args }) => args.privileges,
   alerts: (context) => {
     const settings = resticOf(context.args)?.restic;

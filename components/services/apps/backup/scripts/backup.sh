@@ -39,7 +39,7 @@ for part in $parts; do
   is_ready "$mark" || fail "$part is not the data that $APP started with: it is new, half restored, or its disk is not mounted. Nothing was backed up. Check it, then restart the pods."
 done
 survey
-open_or_create_repository
+open_repository || create_repository
 
 future=$(snapshots "tagged(\"complete\")[] | select(.seconds > $(date +%s)) | .id")
 if [ -n "$future" ]; then

@@ -4,6 +4,19 @@
 # shellcheck source-path=SCRIPTDIR source=parts.sh
 . /isthmus/scripts/parts.sh
 
+# A store without backups is normal only for a new application. The stack's state knows whether this one is: see docs/decisions/0052-first-installations.md.
+require_new() { # PART
+  local since
+  since=$(cat "$store/first-deployed")
+  is_within "$store/first-deployed" $((6 * 3600)) || is_within "$store/start-empty-until" 0 ||
+    fail "$APP was first deployed at $since, but $1 is empty and the store has no backups of it. Bring back the bucket or the disk. To start without the data, set backup.restic.startEmptyUntil to \"$(date -u +%F)\"."
+}
+
+is_within() { # FILE SECONDS: whether it is at most that long after the time in the file
+  local time
+  time=$(jq -R fromdate "$1" 2>/dev/null) && [ -n "$time" ] && [ "$(date +%s)" -le $((time + $2)) ]
+}
+
 prepare() { # PART
   local mark snapshot indexes complete
   mark=$(mark_of "$1")
@@ -13,7 +26,11 @@ prepare() { # PART
     set_mark "$1" "$(new_mark)"
     return
   fi
-  [ -e "$work/snapshots" ] || open_or_create_repository
+  if [ ! -e "$work/snapshots" ] && ! open_repository; then
+    # A new repository would be in the way of one that is brought back.
+    require_new "$1"
+    create_repository
+  fi
   if [ "$mark" = none ]; then
     snapshot=$(newest_with "$1")
   else
@@ -27,6 +44,7 @@ prepare() { # PART
     complete=$(chosen_snapshot)
     [ -z "$indexes" ] || [ -n "$complete" ] ||
       fail "The repository of $APP has data but no complete backup, so $1 does not start empty: see docs/guide/backups.md."
+    [ -n "$complete" ] || require_new "$1"
     echo "$1 has no backup yet and starts empty."
     set_mark "$1" "$(new_mark)"
   fi

@@ -25,8 +25,7 @@ open_repository() {
     "$work/listed" >"$work/snapshots" || fail "The snapshots of $APP cannot be listed."
 }
 
-open_or_create_repository() {
-  if open_repository; then return; fi
+create_repository() {
   # This fails if keys or snapshots are there, so a repository that lost its config is not taken for a new one.
   restic init --quiet || fail "There is no usable repository for $APP, and none can be created."
   echo '[]' >"$work/snapshots"
