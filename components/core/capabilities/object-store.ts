@@ -33,6 +33,11 @@ const claim = z.strictObject({
     .optional()
     .describe("Days after which everything in it is deleted by itself, such as old logs. Default: it stays."),
   quota: shapes.bytes.optional().describe("How much it may hold, such as 50Gi. Default: as much as there is room."),
+  expected: shapes.bytes
+    .optional()
+    .describe(
+      "How much it is expected to hold, such as 50Gi. Preview checks that MinIO has room for all that state it; it is no limit. Default: not counted.",
+    ),
   alsoAt: z
     .array(shapes.name)
     .optional()

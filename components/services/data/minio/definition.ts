@@ -22,6 +22,7 @@ import { alerts } from "./alerts.ts";
 import { dashboard } from "./dashboard.ts";
 import { accountFor, accountsOf, accountSecrets, ownersOf } from "./accounts.ts";
 import { checkBucketNames } from "./bucket-names.ts";
+import { checkCapacity, describeCapacity } from "./capacity.ts";
 import { isShared } from "./buckets.ts";
 import { claimsOfCopies, partnersOf } from "./copies.ts";
 import {
@@ -76,7 +77,7 @@ export const minio = defineService<MinioArgs>({
   ],
   passesOn: claimsOfCopies,
   provides: ["objectStore"],
-  check: (context) => [...checkMinio(context), ...checkBucketNames(context)],
+  check: (context) => [...checkMinio(context), ...checkBucketNames(context), ...checkCapacity(context)],
   offers: (context) => ({ objectStore: offered(context) }),
   grants: (context) => ({
     objectStore: (claim) => {
@@ -85,6 +86,7 @@ export const minio = defineService<MinioArgs>({
       return { ...offered(context), bucket, accessKey: name, secretKey: generated(secret, "password") };
     },
   }),
+  afterwards: describeCapacity,
   alerts: () => alerts,
   dashboard,
   scrape: (context) => ({

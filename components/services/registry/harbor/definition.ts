@@ -6,6 +6,7 @@ import { authoritiesSecret, bucketSecret, connectionsSecret, databasesInCache } 
 import { generatedKeys, keysSecret } from "./keys.ts";
 import { claimed, secretsOf } from "./names.ts";
 import { harborRelease } from "./release.ts";
+import { expectedOf } from "./quotas.ts";
 import { checkSource, replicationClaims, replicationExports, replicationObjects } from "./replication.ts";
 import { checkRobots, loginOf, passwordOf, puller, robotPasswords, robotsSecret } from "./robots.ts";
 import { schema, type Args, type Context } from "./schema.ts";
@@ -77,7 +78,7 @@ function claims({ instance, namespace, args, from }: ClaimContext<Args>): Claim[
       from,
     },
     { capability: "cache", id: ids.cache, ask: { databases: databasesInCache(args.trivy) }, from },
-    { capability: "objectStore", id: ids.bucket, ask: { bucket: ids.bucket }, from },
+    { capability: "objectStore", id: ids.bucket, ask: { bucket: ids.bucket, ...expectedOf(args) }, from },
   ];
 }
 
