@@ -1,4 +1,3 @@
-import { backupDashboards } from "@isthmus/apps";
 import {
   below,
   longestPause,
@@ -50,7 +49,6 @@ export function siteFacts(site: SiteModel, model: Model): SiteFacts {
     ),
     dashboards: [
       ...unique(site.services.flatMap(({ service }) => service.dashboard ?? [])),
-      ...backupDashboards(alerts),
       ...(hasKubeVip ? [kubeVipDashboard] : []),
     ],
     namespaces: unique(site.services.map(({ namespace }) => namespace)).toSorted(),

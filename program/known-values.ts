@@ -32,7 +32,7 @@ export function knownValues(
         (pulumi.output(text) as pulumi.Output<unknown>).apply((plain) => encodeURIComponent(String(plain))),
       dated: (text) => (pulumi.runtime.isDryRun() ? pulumi.output(unknown) : `${text}-${momentOf(new Date())}`),
       made: ({ id }) => {
-        throw new Error(`what ${id} is made with is known to outputs alone`);
+        throw new Error(`what ${id} is made with is known only to outputs and to its own service`);
       },
     },
     linked: new Set(known.keys()),

@@ -47,6 +47,7 @@ export * from "./quantity.ts";
 export * from "./quorum.ts";
 export * from "./reference.ts";
 export * from "./schedule.ts";
+export * from "./cron-job.ts";
 export * from "./secret-shapes.ts";
 export * from "./selector.ts";
 export * from "./server-names.ts";

@@ -19,7 +19,7 @@ export type Reference =
   | { readonly $inUrl: unknown }
   /** This text and the moment in which the object that holds it is made. The object keeps it as long as it exists. */
   | { readonly $dated: string }
-  /** What an object of this site has there once it is made, for outputs. Left out while it has nothing there. */
+  /** What an object of this site has there once it is made, for outputs and for later objects of its service. Left out while it has nothing there. */
   | { readonly $made: MadeObject; readonly at: string };
 
 /** An object by the service instance that has it, and its id there. */

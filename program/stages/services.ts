@@ -111,6 +111,7 @@ function buildItems(plan: ServicePlan, around: Around): Items {
   const parent = around.components.get(plan.instance);
   const made = new Map<string, pulumi.Resource>();
   const isWaitedFor = around.services.some(({ before }) => before.includes(plan.instance));
+  const values: Values = { ...around.values, made: ({ id }, at) => madeAt(made.get(`object/${id}`), at) };
   const items = inOrder(plan);
   const behind = queues(items);
   for (const item of items) {
@@ -143,7 +144,7 @@ function buildItems(plan: ServicePlan, around: Around): Items {
         made.set(item.id, prepared(item.plan.name, item.plan.prepare, { ...around, after, parent }));
       }
     } else {
-      const manifest = manifestOf(item.plan, plan, around);
+      const manifest = manifestOf(item.plan, plan, { ...around, values });
       if (manifest === undefined) continue;
       const protect = item.plan.holdsData;
       const { name, ...identity } = identityOf(item.plan, { plan, around });

@@ -26,7 +26,8 @@ const specs = {
   restore: ofJob("photos-restore"),
 };
 /** As the state has it. */
-export const hoursAgo = (hours: number): string => `${new Date(Date.now() - hours * 3_600_000).toISOString().slice(0, 19)}Z`;
+export const hoursAgo = (hours: number): string =>
+  `${new Date(Date.now() - hours * 3_600_000).toISOString().slice(0, 19)}Z`;
 const rendered = heldIn(site, "photos", { generated: () => hoursAgo(0) });
 const hosts = ["store.example.com", "db.example.com"];
 const stepsOf = (spec: Json) => [...listAt(spec, "initContainers"), ...listAt(spec, "containers")];

@@ -23,12 +23,13 @@ export function madeAt(time: Date, cluster: object, { endpoint, followed = "" }:
     ...readable,
     peer: (_: string, output: string) => (output.startsWith("databases.") ? followed : endpoint),
     dated: (text: string) => `${text}-${momentOf(time)}`,
+    made: (_: unknown, at: string): unknown => getAt(found("Cluster"), at),
   };
   const found = (kind: string): Manifest => {
     const object = objects.find(({ manifest }) => manifest.kind === kind);
     return resolve(object?.manifest, values) as Manifest;
   };
-  return { cluster: found("Cluster"), store: found("ObjectStore") };
+  return { cluster: found("Cluster"), store: found("ObjectStore"), test: found("CronJob") };
 }
 
 export const archiveOf = (cluster: Manifest): string => String(getAt(cluster, "spec.plugins.0.parameters.serverName"));

@@ -15,6 +15,7 @@ import { inOrder } from "../kits/in-order.ts";
 import { until } from "../kits/lab/command.ts";
 import { withoutCharts } from "../kits/proofs/chart-data.ts";
 import { afterwards } from "./afterwards.ts";
+import { itPassesItsRestoreTest } from "./archive-restore-test.ts";
 import { archiveOf, barmanOptions, madeAt, sourceOf, targetTimeOf } from "./barman.ts";
 import { installedFolder, installMissing } from "./installed.ts";
 import { postgresqlMissing, postgresqlPrograms } from "./postgresql-cluster.ts";
@@ -164,6 +165,8 @@ describe("archives of databases, by the real PostgreSQL and Barman", function ()
     await leading.running.stop("SIGINT");
   });
 
+  itPassesItsRestoreTest(() => ({ ...first, endpoint, bin, work: file("work"), run, files: filesIn(first.archive) }));
+
   it("one that is made again is refused the archive of the one before, and gets another", async () => {
     const again = madeAt(new Date("2026-12-25T08:00:00Z"), {}, { endpoint });
     const refused = await barmanRefuses(again, first.archive);
@@ -248,7 +251,10 @@ describe("archives of databases, by the real PostgreSQL and Barman", function ()
     const fetched = { record, expr: `${record}{cluster="of-site-a"}`, labels: { site: "site-a", cluster: "main" } };
     const alert = "DatabaseWrittenTwice";
     alertsFire(
-      { rules: alertsOf({ namespace, args: args as CnpgArgs }), recorded: [...summaryRules, fetched] },
+      {
+        rules: alertsOf({ instance: namespace, namespace, args: args as CnpgArgs }),
+        recorded: [...summaryRules, fetched],
+      },
       series,
       [
         { alert, at: "9m", labels: [] },

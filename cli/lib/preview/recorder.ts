@@ -109,7 +109,7 @@ function deployedState(type: string, name: string, inputs: Props): Record<string
       return { result: known("password"), bcryptHash: known("hash") };
     case "pulumi:index:Stash":
       // It keeps what the first run gave it, which is not what this one gives: lists are empty, so that nothing seems to change with them.
-      return { output: Array.isArray(inputs["input"]) ? [] : inputs["input"] };
+      return { output: Array.isArray(inputs["input"]) ? [] : (inputs["input"] ?? known("value")) };
     case "tls:index/privateKey:PrivateKey":
       return {
         privateKeyPem: known("private key"),

@@ -1,5 +1,4 @@
 export { app } from "./app/definition.ts";
-export { backupDashboards } from "./backup/alerts.ts";
 export { statedBackup } from "./backup/index.ts";
 export { backupNames } from "./backup/request.ts";
 export { rpoSeconds, type ResticSettings } from "./backup/schema.ts";

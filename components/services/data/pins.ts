@@ -26,6 +26,10 @@ export const images = {
   // https://github.com/cloudnative-pg/artifacts/blob/12d8b52f384890a03b9041f8b7679f80aa76cc3f/image-catalogs/catalog-standard-trixie.yaml
   // renovate: datasource=docker depName=ghcr.io/cloudnative-pg/postgresql
   postgresql: "ghcr.io/cloudnative-pg/postgresql:18.4-202608130737-standard-trixie",
+  // That of the plugin's chart, so that restore tests read archives with the Barman that wrote them.
+  // https://github.com/cloudnative-pg/plugin-barman-cloud/blob/v0.13.0/containers/Dockerfile.sidecar
+  // renovate: datasource=docker depName=ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar
+  barman: "ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.13.0",
   // What preview proposes for a cluster that needs VectorChord. Immich accepts VectorChord from 0.3 to below 2.
   // renovate: datasource=docker depName=ghcr.io/tensorchord/cloudnative-vectorchord
   vectorChord: "ghcr.io/tensorchord/cloudnative-vectorchord:18.6-1.1.1",

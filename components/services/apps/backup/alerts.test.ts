@@ -1,6 +1,4 @@
-import assert from "node:assert/strict";
-import { alertsFire, hasPromtool, refusedExpressions } from "../../../../tests/kits/alerts/promtool.ts";
-import { backupDashboards } from "./alerts.ts";
+import { alertsFire, hasPromtool } from "../../../../tests/kits/alerts/promtool.ts";
 import { backupAlerts, resticShape } from "./index.ts";
 
 const settings = resticShape.parse({ password: "key", schedule: "@hourly", rpo: "2h", test: { schedule: "@hourly" } });
@@ -37,13 +35,6 @@ describe("alerts of an application's backups", () => {
       ]);
     });
   }
-
-  it("bring a dashboard whose queries Prometheus accepts", () => {
-    const queries = backupDashboards(rules).flatMap(({ panels }) =>
-      panels.flatMap(({ lines }) => Object.values(lines)),
-    );
-    assert.deepEqual([queries.length, refusedExpressions(queries), backupDashboards([])], [2, "", []]);
-  });
 
   it("fire when no backup ever ran, or its CronJob is gone", () => {
     for (const created of ["0x200", "0x10"])

@@ -1,7 +1,6 @@
-import { below, keyText, quote, toMebibytes, toSeconds, type Finding } from "@isthmus/core";
+import { below, gapOf, keyText, overdueAfter, quote, toMebibytes, toSeconds, type Finding } from "@isthmus/core";
 import { defineRule } from "../rules.ts";
 import { backupNames, type Application } from "./request.ts";
-import { gapOf, overdueAfter } from "./schema.ts";
 
 const docs = "docs/guide/backups.md";
 

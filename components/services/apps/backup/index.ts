@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import {
   databaseEntries,
+  gapOf,
   generated,
   joined,
   opaqueSecret,
@@ -14,7 +15,7 @@ import {
 import { backupFindings } from "./checks.ts";
 import { cronJobs } from "./jobs.ts";
 import { backupNames, type Application, type BackupContext, type BackupRequest } from "./request.ts";
-import { gapOf, type ResticSettings } from "./schema.ts";
+import type { ResticSettings } from "./schema.ts";
 import { guardOf, stepRequests } from "./steps.ts";
 
 export { backupAlerts } from "./alerts.ts";

@@ -1,11 +1,5 @@
-import { isSchedule, longestPause, shapes, toSeconds, type Duration } from "@isthmus/core";
+import { cronSchedule, overdueAfter, shapes, toSeconds } from "@isthmus/core";
 import { z } from "zod";
-
-const wanted = 'a cron schedule in numbers, on a day that exists, such as "0 3 * * *"';
-const schedule = z
-  .string()
-  .regex(/^(@[a-z]+|[-*/,0-9 ]+)$/, { error: wanted, abort: true })
-  .refine((text) => isSchedule(text) && longestPause(text) !== undefined, wanted);
 
 const kept = (count: number, what: string) =>
   z.int().min(0).max(10_000).default(count).describe(`${what} Default: ${count}.`);
@@ -16,7 +10,9 @@ export const resticShape = z
     password: shapes.secretName.describe(
       "Name of the secret of this stack that encrypts the backups. Without it, nobody can read them.",
     ),
-    schedule: schedule.default("0 3 * * *").describe('When to back up, in cron syntax and UTC. Default: "0 3 * * *".'),
+    schedule: cronSchedule
+      .default("0 3 * * *")
+      .describe('When to back up, in cron syntax and UTC. Default: "0 3 * * *".'),
     rpo: shapes.duration
       .optional()
       .describe(
@@ -33,7 +29,9 @@ export const resticShape = z
       .describe("Retention. Only days, weeks and months that have a backup count. Default: 3, 7, 4 and 6."),
     test: z
       .strictObject({
-        schedule: schedule.default("0 9 * * 0").describe('When it runs, in cron syntax and UTC. Default: "0 9 * * 0".'),
+        schedule: cronSchedule
+          .default("0 9 * * 0")
+          .describe('When it runs, in cron syntax and UTC. Default: "0 9 * * 0".'),
         readPercent: z
           .int()
           .min(1)
@@ -57,16 +55,6 @@ export const resticShape = z
   .describe("Backs up its volumes and claimed databases with restic, to the site's backup store.");
 
 export type ResticSettings = z.output<typeof resticShape>;
-
-/** The longest time between two runs, in its largest whole unit. */
-export function gapOf(cron: string): Duration {
-  const minutes = longestPause(cron) ?? 0;
-  if (minutes % 1440 === 0) return `${minutes / 1440}d`;
-  return minutes % 60 === 0 ? `${minutes / 60}h` : `${minutes}m`;
-}
-
-/** Seconds after the last success at which a job is overdue: it needs time to run, too. */
-export const overdueAfter = (cron: string): number => toSeconds(gapOf(cron)) + toSeconds("6h");
 
 export const rpoSeconds = ({ rpo, schedule: cron }: ResticSettings): number =>
   rpo === undefined ? overdueAfter(cron) : toSeconds(rpo);

@@ -1,12 +1,25 @@
-import { alertsWithRunbook, type Alert } from "@isthmus/core";
-import type { CnpgArgs } from "./schema.ts";
+import { alertsWithRunbook, restoreTestAlerts, type Alert } from "@isthmus/core";
+import { restoreTestName } from "./names.ts";
+import { testOf, type CnpgArgs } from "./schema.ts";
 
 interface Instance {
+  readonly instance: string;
   readonly namespace: string;
   readonly args: CnpgArgs;
 }
 
-export const alertsOf = (instance: Instance): Alert[] => [...ofEveryCluster, ...splitBrain(instance)];
+export const alertsOf = (instance: Instance): Alert[] => [
+  ...ofEveryCluster,
+  ...splitBrain(instance),
+  ...ofRestoreTests(instance),
+];
+
+const ofRestoreTests = ({ instance, namespace, args }: Instance): Alert[] =>
+  Object.entries(args.clusters).flatMap(([name, settings]) => {
+    const test = testOf(settings);
+    const job = { instance, namespace, name: restoreTestName(name) };
+    return test === undefined ? [] : restoreTestAlerts(job, { of: `PostgreSQL ${name}`, ...test });
+  });
 
 /**
  * Names: the chart's `monitoringQueriesConfigMap`, and internal/cnpgi/instance/metrics.go of plugin-barman-cloud. That gives 0 before the first

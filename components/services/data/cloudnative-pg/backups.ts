@@ -53,7 +53,7 @@ interface Credentials {
   readonly name: string;
 }
 
-const credentials: Credentials = { id: "backup-credentials", name: "backup-store-credentials" };
+export const credentials: Credentials = { id: "backup-credentials", name: "backup-store-credentials" };
 
 export function credentialSecret(
   context: CnpgContext,
@@ -83,13 +83,14 @@ export function archiving({ name, settings, store }: Backed): { readonly plugins
   return { plugins: store.peer === undefined ? plugins : whenLinked(store.peer, plugins) };
 }
 
+/** Where a cluster has the name of its archive. */
+export const archivePath = "spec.plugins.0.parameters.serverName";
+
 /** The name that each archive got, by cluster. */
 export function archivesOf(context: CnpgContext): DatabasesExport {
   const archived = clustersWithStore(context).filter(({ settings }) => isArchived(settings));
   const made = (name: string) => ({ by: context.instance, id: `cluster-${name}` });
-  return Object.fromEntries(
-    archived.map(({ name }) => [name, { archive: madeWith(made(name), "spec.plugins.0.parameters.serverName") }]),
-  );
+  return Object.fromEntries(archived.map(({ name }) => [name, { archive: madeWith(made(name), archivePath) }]));
 }
 
 interface StoreOf {

@@ -6,6 +6,7 @@ import { checkDatabases, databasePasswords, grantDatabase } from "./databases.ts
 import { archivesOf } from "./backups.ts";
 import { checkCopies } from "./copies.ts";
 import { cnpgObjects } from "./objects.ts";
+import { restoreTestPods } from "./restore-test.ts";
 import { barmanRelease } from "./names.ts";
 import { cnpgWorkloads, controllerPlaces } from "./workloads.ts";
 import { charts } from "../pins.ts";
@@ -33,6 +34,7 @@ export const cloudnativePg = defineService<CnpgArgs>({
   generates: (context) => databasePasswords(context).map((name) => ({ name, kind: "password", length: 32 })),
   footprint: (context) => ({
     workloads: cnpgWorkloads(context),
+    ...(restoreTestPods(context).length > 0 && { hooks: restoreTestPods(context) }),
     podSecurity: "restricted",
   }),
   privileges: ({ instance }) => ({ permissions: permissions(instance) }),

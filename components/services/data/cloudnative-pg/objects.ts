@@ -5,6 +5,7 @@ import { certificatesOf, databaseObjects, serverCertificate } from "./databases.
 import { copying, sourceObjects } from "./copies.ts";
 import type { ClusterArgs, CnpgContext } from "./schema.ts";
 import { barmanRelease, clusterWorkloadName } from "./names.ts";
+import { restoreTests } from "./restore-test.ts";
 import { preloadedIn } from "./vectorchord.ts";
 import { clusterPlaces, synchronousFollowers } from "./workloads.ts";
 import { images } from "../pins.ts";
@@ -17,6 +18,7 @@ export function cnpgObjects(context: CnpgContext): ObjectPlan[] {
       clusterObject(context, { name, settings, stored: stored.get(name) }),
     ),
     ...backupObjects(context),
+    ...restoreTests(context),
     ...sourceObjects(context),
     ...databaseObjects(context),
   ];

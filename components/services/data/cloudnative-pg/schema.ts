@@ -1,5 +1,14 @@
 import { z } from "zod";
-import { below, quote, refuseNfs, shapes, withMovedKeys, type Finding, type ServiceContext } from "@isthmus/core";
+import {
+  below,
+  cronSchedule,
+  quote,
+  refuseNfs,
+  shapes,
+  withMovedKeys,
+  type Finding,
+  type ServiceContext,
+} from "@isthmus/core";
 import { defineRule } from "../rules.ts";
 import { followsShape } from "./follows-schema.ts";
 
@@ -20,6 +29,16 @@ const backup = withMovedKeys(
       keep: shapes.days
         .default("30d")
         .describe("How far back it can be restored, to any second, in days. Default: 30d."),
+      test: z
+        .strictObject({
+          schedule: cronSchedule
+            .default("0 10 * * 0")
+            .describe('When it runs, in cron syntax and UTC. Default: "0 10 * * 0".'),
+        })
+        .optional()
+        .describe(
+          "Restores the archive into scratch space on a schedule, and verifies it. It takes up to `size` of a node's system disk. Default: no test.",
+        ),
     }),
     z.strictObject({
       none: z.string().min(1).describe("Why nothing backs this cluster up, for reports. Excludes at and keep."),
@@ -107,6 +126,9 @@ export const cnpgSchema = z.strictObject({
 
 export type CnpgArgs = z.infer<typeof cnpgSchema>;
 export type ClusterArgs = CnpgArgs["clusters"][string];
+
+/** The restore test that a cluster asks for. */
+export const testOf = ({ backup }: ClusterArgs) => ("none" in backup ? undefined : backup.test);
 
 export type CnpgContext = ServiceContext<CnpgArgs>;
 

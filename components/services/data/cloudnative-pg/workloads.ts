@@ -1,5 +1,6 @@
 import {
   below,
+  gapOf,
   keptApart,
   nodesOpenTo,
   together,
@@ -12,7 +13,7 @@ import {
 } from "@isthmus/core";
 import { copyOf } from "./copy-of.ts";
 import { barmanRelease, clusterWorkloadName } from "./names.ts";
-import type { ClusterArgs, CnpgContext } from "./schema.ts";
+import { testOf, type ClusterArgs, type CnpgContext } from "./schema.ts";
 
 /** The container that the Barman Cloud plugin adds to each server of a cluster. */
 export const barmanSidecar = { requests: { memory: "96Mi", cpu: "20m" }, limits: { memory: "384Mi" } } as const;
@@ -141,8 +142,13 @@ function storeOf({ needs }: CnpgContext, settings: ClusterArgs): Store {
   if ("none" in backup) return { ...common, backup: { none: backup.none } };
   if (store === undefined) return { ...common, backup: { none: "the site has no backup store" } };
   const by = "Barman Cloud, with the write-ahead log as it is written";
+  const test = testOf(settings);
+  const restored = test && { restoredEvery: gapOf(test.schedule) };
   // The operator sets archive_timeout to 5 min: https://cloudnative-pg.io/documentation/1.30/postgresql_conf/#the-postgresql-section
-  return { ...common, backup: { by, to: store.place, at: store.at, every: "1d", newest: "5m", keeps: backup.keep } };
+  return {
+    ...common,
+    backup: { by, to: store.place, at: store.at, every: "1d", newest: "5m", keeps: backup.keep, ...restored },
+  };
 }
 
 /**

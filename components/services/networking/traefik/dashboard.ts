@@ -24,6 +24,19 @@ export const dashboard: Dashboard = {
       },
     },
     {
+      title: "Share of requests that fail",
+      unit: "percentunit",
+      lines: {
+        "{{service}}":
+          'sum by (service) (rate(traefik_service_requests_total{code=~"5.."}[$__rate_interval])) / sum by (service) (rate(traefik_service_requests_total[$__rate_interval]))',
+      },
+    },
+    {
+      title: "Certificates expire in",
+      unit: "s",
+      lines: { "{{cn}}": "max by (cn) (traefik_tls_certs_not_after) - time()" },
+    },
+    {
       title: "Open connections",
       unit: "short",
       lines: { "{{pod}} {{entrypoint}}": "sum by (pod, entrypoint) (traefik_open_connections)" },

@@ -53,6 +53,34 @@ describe("alert rules", () => {
       );
     });
 
+    it("tell of a node that is nearly full because its pods use more than they request", () => {
+      const node = (name: string, { used, requested }: Record<"used" | "requested", number>) => {
+        const pod = (which: string) => `namespace="shop",pod="${which}-${name}"`;
+        const requests = (which: string) =>
+          `kube_pod_container_resource_requests{${pod(which)},container="web",node="${name}",resource="memory"}`;
+        return {
+          [`kube_node_status_allocatable{node="${name}",resource="memory"}`]: "100x20",
+          [`kube_pod_info{${pod("web")},node="${name}"}`]: "1x20",
+          [`container_memory_working_set_bytes{${pod("web")},container="web"}`]: `${used}x20`,
+          // The pod's own cgroup repeats its containers, and a finished job keeps its requests.
+          [`container_memory_working_set_bytes{${pod("web")}}`]: `${used}x20`,
+          [`kube_pod_status_phase{${pod("web")},phase="Running"}`]: "1x20",
+          [requests("web")]: `${requested}x20`,
+          [`kube_pod_status_phase{${pod("job")},phase="Running"}`]: "0x20",
+          [requests("job")]: "50x20",
+        };
+      };
+      const series = {
+        ...node("over", { used: 95, requested: 60 }),
+        ...node("planned", { used: 95, requested: 98 }),
+        ...node("roomy", { used: 70, requested: 10 }),
+      };
+      firing(series, [
+        { alert: "NodeOverBudget", at: "14m", labels: [] },
+        { alert: "NodeOverBudget", at: "16m", labels: [{ node: "over" }] },
+      ]);
+    });
+
     it("tell of an etcd without a leader", () => {
       const leads = (instance: string) => `etcd_server_has_leader{instance="${instance}:2381"}`;
       firing({ [leads("10.0.20.11")]: "0x10", [leads("10.0.20.12")]: "1x10" }, [

@@ -1,4 +1,5 @@
 import type { Alert, SnapshotFacts } from "@isthmus/core";
+import { budgetAlert } from "./budgets.ts";
 import { fetchJob } from "./schema.ts";
 import { snapshotAlerts } from "./snapshot-alerts.ts";
 
@@ -29,6 +30,7 @@ export function alertRules({ sites, etcd, snapshots, retentionMinutes, services 
   return [
     ...sites.map(siteConnectivityLost),
     ...nodeAlerts,
+    budgetAlert,
     ...(etcd ? etcdAlerts : []),
     ...snapshotAlerts(snapshots, retentionMinutes),
     ...services,

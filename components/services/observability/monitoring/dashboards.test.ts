@@ -27,10 +27,10 @@ const pages = (): readonly Page[] =>
   );
 
 describe("dashboards", () => {
-  it("are those of services that the site has, and one of applications; without Grafana there are none", () => {
+  it("are those of services that the site has, and those of every site; without Grafana there are none", () => {
     assert.deepEqual(
       pages().map(({ uid }) => uid),
-      ["isthmus-applications", ...dashboards.map(({ name }) => `isthmus-${name}`)],
+      ["applications", "budgets", "backups", ...dashboards.map(({ name }) => name)].map((name) => `isthmus-${name}`),
     );
     assert.deepEqual(shown(), []);
   });

@@ -1,5 +1,11 @@
 import type { Dashboard, ObjectPlan, Panel, Values } from "@isthmus/core";
+import { backupDashboard } from "./backup-ages.ts";
+import { budgetDashboard } from "./budgets.ts";
 import type { MonitoringContext } from "./schema.ts";
+
+/** Of a container with several replicas, the fullest. */
+const memoryOf = (stated: "requests" | "limits"): string =>
+  `max by (namespace, container) (container_memory_working_set_bytes{container!=""} / on (namespace, pod, container) group_left () max by (namespace, pod, container) (kube_pod_container_resource_${stated}{resource="memory"}))`;
 
 /** Of whatever runs on the cluster; of the cluster itself and its nodes the chart has its own. */
 const applications: Dashboard = {
@@ -33,6 +39,16 @@ const applications: Dashboard = {
       lines: { "{{namespace}}": "sum by (namespace) (increase(kube_pod_container_status_restarts_total[1h]))" },
     },
     {
+      title: "Memory used, of each container's limit",
+      unit: "percentunit",
+      lines: { "{{namespace}}/{{container}}": memoryOf("limits") },
+    },
+    {
+      title: "Memory used, of what each container requests",
+      unit: "percentunit",
+      lines: { "{{namespace}}/{{container}}": memoryOf("requests") },
+    },
+    {
       title: "Used of each volume",
       unit: "percentunit",
       lines: {
@@ -48,7 +64,8 @@ export const forGrafana = { grafana_dashboard: "1" } as const;
 
 export function dashboardObjects({ instance, namespace, args, site, from }: MonitoringContext): ObjectPlan[] {
   if (args.grafana === undefined) return [];
-  const pages = [applications, ...site.dashboards].map((one) => [`${one.name}.json`, JSON.stringify(pageOf(one))]);
+  const all = [applications, budgetDashboard, backupDashboard, ...site.dashboards];
+  const pages = all.map((one) => [`${one.name}.json`, JSON.stringify(pageOf(one))]);
   // All in one object: each further one would add to the engine's ways through the dependencies (program/waits.ts).
   const metadata = { name: `${instance}-dashboards`, namespace, labels: forGrafana };
   const manifest = { apiVersion: "v1", kind: "ConfigMap", metadata, data: Object.fromEntries(pages) as Values };
