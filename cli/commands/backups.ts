@@ -17,7 +17,12 @@ export const command = declare({
     ),
     test: flag("run the application's restore test now"),
   },
-  examples: ["backups site-a", "backups site-a --planned", "backups site-a/immich --now --test"],
+  examples: [
+    "backups site-a",
+    "backups site-a --planned",
+    "backups site-a/proxmox",
+    "backups site-a/immich --now --test",
+  ],
   finding: "a backup or restore test is missing, too old or failed",
   needs: ["stack files", "Pulumi CLI", "passphrase"],
   run: async ({ target, ...given }) => (await import("./run/backups.ts")).backups({ ...given, ...target }),

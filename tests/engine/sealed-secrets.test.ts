@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { createPrivateKey, X509Certificate } from "node:crypto";
 
+import { lookUpKey } from "../../cli/lib/backups/keys.ts";
+import { parseCheckpoint } from "../../cli/lib/pulumi/checkpoint.ts";
 import { disposing, must, needsPulumi } from "../kits/engine/harness.ts";
 import { Homelab } from "../kits/engine/homelab.ts";
 import { inOrder } from "../kits/in-order.ts";
@@ -28,6 +30,13 @@ describe("the keys of Sealed Secrets", function () {
     assert.ok(!certificate.checkPrivateKey(first!));
     assert.equal(second!.asymmetricKeyType, "rsa");
     assert.ok(new Date(certificate.validTo).getFullYear() > new Date().getFullYear() + 90);
+  });
+
+  it("are found in the state by `isthmus backups`", async () => {
+    const state = parseCheckpoint(must(await home.pulumi("stack", "export", "--stack", "home")).stdout, "home");
+    const isFound = (key: string) =>
+      lookUpKey({ service: "sealed-secrets", name: `sealed-secrets-key-${key}`, keptAt: [] }, state).inState;
+    assert.deepEqual(["first", "third"].map(isFound), [true, false]);
   });
 
   it("are the same in a cluster that has lost them", async () => {

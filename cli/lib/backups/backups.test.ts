@@ -42,6 +42,9 @@ describe("what a site stores", function () {
     );
     const witnessOf = (name: string) => stored.find(({ service }) => service === name)?.witness?.kind;
     assert.deepEqual(["vault", "cloudnative-pg"].map(witnessOf), ["job", "postgres"]);
+    const { witness, backup } = stored.find(({ what }) => what === "PostgreSQL main") ?? assert.fail();
+    assert.deepEqual(witness, { kind: "postgres", cluster: "main", test: "main-restore-test" });
+    assert.equal("by" in backup && backup.restoredEvery, "7d");
     assert.deepEqual(
       stored.filter(({ witness, offSite }) => witness === undefined || offSite !== false),
       [],

@@ -13,8 +13,8 @@ export interface Runs {
   readonly failure?: string | undefined;
 }
 
-/** `last` is absent where the cluster cannot know. */
-export type Observed = Stored & { readonly last?: Runs; readonly test?: Runs };
+/** `last` is absent where nobody can know, or where asking failed for the reason in `notAsked`. */
+export type Observed = Stored & { readonly last?: Runs; readonly test?: Runs; readonly notAsked?: string };
 
 export async function observe(api: ClusterApi, stored: readonly Stored[]): Promise<readonly Observed[]> {
   const known = await lastBackups(api);
@@ -32,11 +32,14 @@ async function ask(
   known: readonly LastBackup[],
 ): Promise<Pick<Observed, "last" | "test">> {
   const find = (name: string) => known.find(({ namespace, of }) => namespace === scope.namespace && of === name);
+  const test = "test" in witness ? { test: await runsOf(scope, witness.test) } : {};
   switch (witness.kind) {
+    case "proxmox":
+      return {};
     case "etcd":
       return { last: { at: find("etcd")?.uploadedAt } };
     case "postgres":
-      return { last: { at: find(`PostgreSQL ${witness.cluster}`)?.at } };
+      return { last: { at: find(`PostgreSQL ${witness.cluster}`)?.at }, ...test };
     case "longhorn": {
       // The volume with the oldest backup speaks for all of its class in the namespace.
       const claims = (await list(scope, "persistentvolumeclaims")).filter(
@@ -46,10 +49,7 @@ async function ask(
       return { last: { at: times.includes(undefined) ? undefined : times.toSorted()[0] } };
     }
     case "job":
-      return {
-        last: await runsOf(scope, witness.backup),
-        ...(witness.test === undefined ? {} : { test: await runsOf(scope, witness.test) }),
-      };
+      return { last: await runsOf(scope, witness.backup), ...test };
   }
 }
 

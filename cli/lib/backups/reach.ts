@@ -2,7 +2,7 @@ import { UserError } from "@isthmus/core";
 import { declaredSite } from "../cluster/deployed.ts";
 import { MissingError, say, UsageError } from "../command-line.ts";
 import { ClusterApi } from "../destroy/cluster-api.ts";
-import { parseCheckpoint } from "../pulumi/checkpoint.ts";
+import { parseCheckpoint, type Checkpoint } from "../pulumi/checkpoint.ts";
 import { pulumi } from "../pulumi/cli.ts";
 import { requireStack, type StackAt } from "../pulumi/stacks.ts";
 import { kubeconfigIn } from "../recover/cluster.ts";
@@ -10,7 +10,10 @@ import type { LiveApplication } from "./objects.ts";
 import { resticOf } from "./stored.ts";
 
 /** Works with a site's Kubernetes API; a failed request becomes a message. */
-export async function withCluster<T>(at: StackAt, work: (api: ClusterApi) => Promise<T>): Promise<T> {
+export async function withCluster<T>(
+  at: StackAt,
+  work: (api: ClusterApi, state: Checkpoint) => Promise<T>,
+): Promise<T> {
   await requireStack(at);
   // From the state: a first `up` that timed out while an application was restoring has left no outputs.
   const state = parseCheckpoint(
@@ -22,7 +25,7 @@ export async function withCluster<T>(at: StackAt, work: (api: ClusterApi) => Pro
     throw new MissingError(`${at.site} has no cluster yet. Run: pulumi up --stack ${at.site}`);
   const api = new ClusterApi(kubeconfig);
   try {
-    return await work(api);
+    return await work(api, state);
   } catch (error) {
     if (error instanceof UserError || error instanceof TypeError || !(error instanceof Error)) throw error;
     throw new MissingError(`A request to the cluster of ${at.site} at ${api.server} failed: ${error.message}`);

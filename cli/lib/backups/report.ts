@@ -1,12 +1,16 @@
 import { formatMebibytes, formatSeconds, toSeconds } from "@isthmus/core";
 import { table } from "../terminal/layout.ts";
 import type { Style } from "../terminal/style.ts";
+import type { KeyInState } from "./keys.ts";
 import type { Observed, Runs } from "./observed.ts";
 
 const ageOf = (at: string, now: Date): number => (now.getTime() - Date.parse(at)) / 1000;
 
 /** What needs attention. A missing backup only does if nobody decided so. */
-export function problemsOf({ backup, last, test, rpoSeconds = Infinity }: Observed, now: Date): readonly string[] {
+export function problemsOf(
+  { backup, last, test, notAsked, rpoSeconds = Infinity }: Observed,
+  now: Date,
+): readonly string[] {
   if ("none" in backup) return backup.lacking === true ? ["nobody decided that this may be lost"] : [];
   const judge = (what: string, runs: Runs | undefined, limit: number): string[] => {
     if (runs === undefined) return [];
@@ -18,6 +22,7 @@ export function problemsOf({ backup, last, test, rpoSeconds = Infinity }: Observ
     return age > limit ? [`the last good ${what} is older than ${formatSeconds(limit)}`, ...failed] : failed;
   };
   return [
+    ...(notAsked === undefined ? [] : [`its backups could not be looked up: ${notAsked}`]),
     ...judge("backup", last, rpoSeconds),
     ...judge("restore test", test, toSeconds(backup.restoredEvery ?? "1d") + toSeconds("6h")),
   ];
@@ -36,7 +41,8 @@ function factsOf(one: Observed, now: Date): readonly (readonly string[])[] {
     if (runs === undefined) return "not known";
     return runs.at === undefined ? "never" : `${formatSeconds(ageOf(runs.at, now))} ago`;
   };
-  const size = last?.bytes === undefined ? "" : `, ${formatMebibytes(last.bytes / 2 ** 20)} for the whole application`;
+  const whole = backup.by === "restic" ? " for the whole application" : "";
+  const size = last?.bytes === undefined ? "" : `, ${formatMebibytes(last.bytes / 2 ** 20)}${whole}`;
   return [
     [
       "backup",
@@ -62,4 +68,13 @@ export function describeBackups(all: readonly Observed[], now: Date, style: Styl
   return [...paragraphs.values()]
     .map(({ service, what, lines }) => [`${style.ink.bold(service)}: ${what.join(", ")}`, ...lines].join("\n"))
     .join("\n\n");
+}
+
+export function describeKey({ service, name, keptAt, inState }: KeyInState, style: Style): string {
+  const rows = [
+    ["backup", `the stack's state, at ${keptAt.join(" and ")}; the key never changes`],
+    ["in the state", inState === undefined ? "not known" : inState ? "yes" : "no"],
+    ...(inState === false ? [["PROBLEM", "the state lacks it: run pulumi up if it is new, or restore the state"]] : []),
+  ];
+  return [`${style.ink.bold(service)}: the key ${name}`, ...table(rows, style)].join("\n");
 }

@@ -4,12 +4,13 @@ import { controlPlaneFacts } from "../../../plan/footprint.ts";
 import type { SitePlan } from "../../../plan/plans.ts";
 import type { ServicePlan } from "../../../plan/service-plans.ts";
 
-/** Where a cluster records that a backup was made. */
+/** Where a cluster, or Proxmox, records that a backup was made. */
 export type Witness =
   | { readonly kind: "job"; readonly backup: string; readonly test?: string }
-  | { readonly kind: "postgres"; readonly cluster: string }
+  | { readonly kind: "postgres"; readonly cluster: string; readonly test?: string }
   | { readonly kind: "longhorn"; readonly storageClass: string | undefined }
-  | { readonly kind: "etcd" };
+  | { readonly kind: "etcd" }
+  | { readonly kind: "proxmox"; readonly vm: string; readonly storage: string };
 
 /** Something that a site stores, according to its stack files. */
 export interface Stored {
@@ -30,7 +31,7 @@ type Site = Pick<SitePlan, "site" | "facts" | "services">;
 /** `also`: what backs up the storage class or the database server below it. */
 type Item = Pick<Stored, "what" | "backup" | "witness" | "rpoSeconds"> & { readonly also?: Backup | undefined };
 
-/** Everything that a site stores, with or without a backup. */
+/** Everything that a site's cluster stores, with or without a backup. */
 export function storedAt(site: Site): readonly Stored[] {
   const etcd: Item = {
     what: "etcd",
@@ -120,7 +121,10 @@ function witnessOf(
   { backup, storageClass }: Store,
 ): Witness | undefined {
   const cluster = selector["cnpg.io/cluster"];
-  if (cluster !== undefined) return { kind: "postgres", cluster };
+  if (cluster !== undefined) {
+    const test = objects.find(({ id }) => id === `restore-test-${cluster}`)?.manifest.metadata.name;
+    return { kind: "postgres", cluster, ...(test === undefined ? {} : { test }) };
+  }
   if ("by" in backup && backup.by.startsWith("Longhorn")) return { kind: "longhorn", storageClass };
   const job = objects.find(
     ({ manifest: { kind, metadata } }) =>

@@ -80,6 +80,8 @@ export const routes: Readonly<Record<string, (world: World, given: Given) => unk
     hostOf(world, given).disks,
     ...Object.entries(world.storages).map(([storage, one]) => ({ storage, ...one })),
   ],
+  "GET /nodes/{node}/storage/{storage}/content": ({ backups }, { storage = "", vmid }) =>
+    backups.filter((one) => one.volid.startsWith(`${storage}:`) && String(one.vmid) === vmid),
   "GET /nodes/{node}/query-url-metadata": ({ hasImage }) =>
     hasImage ? { size: 1 } : refuse(500, "invalid server response: '404 Not Found'"),
   "GET /nodes/{node}/tasks": ({ tasks }, given) =>
@@ -118,6 +120,7 @@ export const routes: Readonly<Record<string, (world: World, given: Given) => unk
 export function permissionOf(route: string): readonly [string, string] | undefined {
   if (route.endsWith("/firewall/options")) return ["/", "Sys.Audit"];
   if (route.endsWith("/query-url-metadata")) return ["/nodes/{node}", "Sys.AccessNetwork"];
+  if (route.endsWith("/content")) return ["/storage/{storage}", "Datastore.Audit"];
   if (!route.includes(vm)) return undefined;
   if (route.startsWith("GET")) return ["/vms/{vmid}", "VM.Audit"];
   return ["/vms/{vmid}", route.includes("/snapshot") ? "VM.Snapshot" : "VM.PowerMgmt"];

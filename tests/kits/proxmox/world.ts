@@ -62,6 +62,7 @@ export class World {
   hasImage = true;
   takesSnapshots = true;
   vms: FakeVm[] = [];
+  backups: ({ volid: string; vmid: number } & Record<string, unknown>)[] = [];
   tasks: Task[] = [];
   /** Runs in each task before it changes anything; what it throws is the task's failure. */
   duringTask: (type: string, vm: FakeVm) => unknown = () => undefined;
