@@ -6,9 +6,9 @@ set -euo pipefail
 
 workflow=${GITHUB_WORKFLOW_REF#"$GITHUB_REPOSITORY/.github/workflows/"}
 case $GITHUB_REF_PROTECTED:$workflow in
-true:deploy.yml@"$GITHUB_REF" | true:drift.yml@"$GITHUB_REF" | true:operations.yml@"$GITHUB_REF") ;;
+true:deploy.yml@"$GITHUB_REF" | true:drift.yml@"$GITHUB_REF" | true:update-os.yml@"$GITHUB_REF" | true:operations.yml@"$GITHUB_REF") ;;
 *)
-    echo "This runner takes deploy.yml, drift.yml and operations.yml of a protected branch, and not $GITHUB_WORKFLOW_REF." >&2
+    echo "This runner takes deploy.yml, drift.yml, update-os.yml and operations.yml of a protected branch, and not $GITHUB_WORKFLOW_REF." >&2
     exit 1
     ;;
 esac

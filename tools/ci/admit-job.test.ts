@@ -18,7 +18,7 @@ function admits(workflow: string, at = main, ref = at): boolean {
 describe("the runner's own check of a job", () => {
   it("takes the workflows of the protected branch that are meant for it, and no other", () => {
     const own = (name: string): string => `home/lab/.github/workflows/${name}`;
-    for (const name of ["deploy.yml", "drift.yml", "operations.yml"]) {
+    for (const name of ["deploy.yml", "drift.yml", "update-os.yml", "operations.yml"]) {
       assert.equal(admits(own(name)), true, name);
       assert.equal(admits(own(name), merge), false, `${name} of a pull request`);
       assert.equal(admits(own(name), merge, main), false, `${name} of another branch`);
