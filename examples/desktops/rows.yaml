@@ -100,7 +100,8 @@ laravel-ingress:
   from: [desktops: services.shop.route.aliases]
 delivery:
   says: "an image is built with Podman, pushed to ghcr.io and rolled out"
-  waits-for: a run on GitHub of [the workflow](../../docs/guide/delivery.md), whose scripts are tested
+  by: >-
+    [a reusable workflow](../../docs/guide/delivery.md). Its scripts are tested with real Podman and a registry; it has not run on GitHub.
 gitops-lite:
   says: the cluster is as the repository says
   shows: sites.desktops.objects[?service=='shop' && manifest.kind=='Deployment'].manifest.spec.template.spec.containers[].image

@@ -141,7 +141,7 @@ config:
         ui: { hostName: longhorn.home.home.arpa }
       cloudnative-pg:
         clusters:
-          main: { instances: 3, size: 20Gi, backup: { at: "02:00", keep: 30d } }
+          main: { instances: 3, size: 20Gi, backup: { at: "02:00", keep: 30d, test: {} } }
       vault:
         voters: 3
         # It opens by itself after a power cut.

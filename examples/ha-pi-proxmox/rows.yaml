@@ -180,7 +180,8 @@ node-failure:
   needs: [truenas-nfs]
 cluster-loss:
   says: rebuilt in 4 to 8 hours
-  waits-for: a runbook
+  by: >-
+    [a guide](../../docs/guide/rebuild.md) with the steps in order. They have not been run in one piece, so the time is not measured.
 hpa:
   says: applications that scale by themselves
   shows: >-
@@ -207,10 +208,15 @@ vault-certificates:
   from: [home: services.vault, home: services.secrets-store-csi, home: services.reader.claims.admin]
 dr-tests:
   says: recovery is tested by itself
-  waits-for: restores on a schedule
+  shows: >-
+    sites.home.objects[?manifest.kind=='CronJob' && manifest.metadata.name=='main-restore-test']
+  from: [home: services.cloudnative-pg.clusters.main.backup.test]
+  needs: [cnpg]
 os-updates:
   says: regular security updates
-  waits-for: updates of the operating system on a schedule
+  by: >-
+    [`update-os`](../../docs/guide/maintenance.md) updates node by node, and a workflow runs it weekly. The command is tested on hosts; the workflow has not run on GitHub.
 rotation:
   says: secrets change from time to time
-  waits-for: rotation of what this program makes
+  waits-for: >-
+    a way to rotate generated passwords. [Tokens](../../docs/guide/restore.md#rotate-the-tokens) and [certificates](../../docs/guide/maintenance.md#what-expires-and-what-renews-it) can be rotated today.

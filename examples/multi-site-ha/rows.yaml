@@ -86,7 +86,8 @@ vault-unseal:
   differs: Each opens with a key of its own cluster. Two that open each other wait for each other when everything was off.
 vault-vip:
   says: an address that floats between the sites
-  waits-for: one name that follows the active site
+  waits-for: >-
+    a Vault that both sites share, and a name that follows the active site. Here each site has its own Vault with its own secrets, so one address would lead to different data.
 harbor:
   says: "Harbor, the first at site A, a mirror at site B"
   shows: >-
@@ -232,7 +233,8 @@ scenarios:
   needs: [prometheus, loki]
 runbook:
   says: a runbook for failovers
-  waits-for: a runbook
+  waits-for: >-
+    a runbook generated with this fleet's names. Today preview says [what each failure needs](../../docs/guide/failures.md), and guides cover [a database](../../docs/guide/restore.md#site-a-is-lost-go-on-with-the-copy), [the registry](../../docs/guide/registry.md) and [a whole site](../../docs/guide/rebuild.md).
 chaos:
   says: experiments with Litmus
   shows: >-
@@ -247,10 +249,17 @@ site-health:
   from: [site-a: services.prober, site-a: services.site-b-from-here]
 budgets:
   says: 24 GB and 12 cores over both sites
-  waits-for: the link's bandwidth in the budget
+  waits-for: >-
+    the link's bandwidth in the budget, which needs the traffic of each replication. Memory, cores and disks are budgeted today.
 disks:
   says: "MinIO 4 x 100 GB, Prometheus 50 GB, registry 100 GB a site"
-  waits-for: the registry's quota in the budget of its object store
+  shows: >-
+    let $uses = sites.*.budgets.disks[] | [?asked <= forVolumes].uses[] in
+    length($uses[?ends_with(service, '/minio') && size==`102400`]) == `8` &&
+    length($uses[?workload=='prometheus' && size==`51200`]) >= `2` &&
+    length(sites.*.afterwards[] | [?contains(@, 'harbor-images 100 GiB')]) == `2`
+  from: [site-a: services.harbor.projects.apps.quota]
+  needs: [prometheus]
 alert-split-brain:
   says: alerts on a split brain
   shows: sites."site-b".objects[?manifest.kind=='PrometheusRule'].manifest.spec.groups[].rules[] | [?alert=='DatabaseWrittenTwice']
@@ -258,7 +267,9 @@ alert-split-brain:
   needs: [prometheus]
 heal-backoff:
   says: healing waits when the link flaps
-  waits-for: an object store over both sites
+  waits-for: >-
+    an object store over both sites. Here each site has its own and copies buckets to the other, so nothing heals across the link.
 split-brain-checks:
   says: "checks of Vault's peers, MinIO and the overlay"
-  waits-for: one command that checks all of them
+  waits-for: >-
+    one command that checks all three, as part of failover. Here neither Vault nor MinIO spans the sites; a database that is written at both raises an alert.

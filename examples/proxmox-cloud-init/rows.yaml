@@ -54,7 +54,8 @@ etcd-backup:
   from: [home: kubernetes.snapshots]
 actions:
   says: a plan on every pull request
-  waits-for: a workflow for a fleet of one's own
+  by: >-
+    [two workflows](../../docs/guide/review.md#pull-requests) comment on each pull request with the changes and policy findings, in your copy of this repository. They have not run on GitHub.
 prometheus:
   says: Prometheus and Grafana
   shows: >-
@@ -90,7 +91,8 @@ version-pinning:
   from: [home: kubernetes.version]
 ha-later:
   says: several masters later
-  waits-for: two states of one fleet, and the way from one to the other
+  by: >-
+    the edit above. A test previews it; growing from one server has not been run on a real cluster.
 proxmox-metrics:
   says: basic metrics of Proxmox
   shows: >-

@@ -128,7 +128,8 @@ budgets:
   needs: [home-assistant]
 migration:
   says: services move from Docker one by one, Beszel first and Home Assistant last
-  waits-for: a way to prove a command in this table; `import compose` writes that runbook from compose.yaml
+  by: >-
+    [`import compose`](../../docs/guide/from-compose.md#the-runbook) writes that runbook from compose.yaml. A test checks its order.
 pod-security:
   says: "no root, a read-only file system and limits"
   shows: >-

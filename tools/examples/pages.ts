@@ -18,13 +18,14 @@ export const examplePages = (): [string, string][] =>
 export function withRows(page: string, rows: Rows): string {
   const table = alignedTable(
     ["", "what is asked for", "done"],
-    Object.entries(rows).map(([name, row]) => [
-      `**${name}**`,
-      row.says,
-      "shows" in row ? `✔${row.differs === undefined ? "" : ` ${row.differs}`}` : `not yet: ${row["waits-for"]}`,
-    ]),
+    Object.entries(rows).map(([name, row]) => [`**${name}**`, row.says, verdictOf(row)]),
   );
   return betweenMarks(page, "rows", `${done(rows)} are done.\n\n${table}`);
+}
+
+function verdictOf(row: Rows[string]): string {
+  if ("shows" in row) return row.differs === undefined ? "✔" : `✔ ${row.differs}`;
+  return "by" in row ? `not in the stack files: ${row.by}` : `not yet: ${row["waits-for"]}`;
 }
 
 /** The README with every example, and how much of its homelab can be said. */

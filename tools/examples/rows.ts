@@ -54,8 +54,14 @@ const waiting = z.strictObject({
   "waits-for": z.string().min(1).describe("What has to be possible first."),
 });
 
-/** `rows.yaml`: everything that the document of a homelab names, done or waiting. */
-export const rowsSchema = z.record(z.string(), z.union([done, waiting])).superRefine((rows, context) => {
+/** No preview can show a command or a workflow, so such a row is explained and not ticked. */
+const elsewhere = z.strictObject({
+  says: done.shape.says,
+  by: z.string().min(1).describe("The command, workflow or guide that does it, with a link, and what was never run."),
+});
+
+/** `rows.yaml`: everything that the document of a homelab names: done, done outside of the stack files, or waiting. */
+export const rowsSchema = z.record(z.string(), z.union([done, elsewhere, waiting])).superRefine((rows, context) => {
   for (const [name, row] of Object.entries(rows))
     for (const other of "needs" in row ? row.needs : [])
       if (!("shows" in (rows[other] ?? {}))) context.addIssue(`${name} needs ${other}, which is no row that is done`);
