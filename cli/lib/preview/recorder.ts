@@ -1,3 +1,4 @@
+import { isUnknown } from "@pulumi/pulumi/output.js";
 import { MockMonitor } from "@pulumi/pulumi/runtime/mocks.js";
 import type { PolicyResource, Props, ResourceOptions } from "../../../policy/resource.ts";
 
@@ -109,7 +110,8 @@ function deployedState(type: string, name: string, inputs: Props): Record<string
       return { result: known("password"), bcryptHash: known("hash") };
     case "pulumi:index:Stash":
       // It keeps what the first run gave it, which is not what this one gives: lists are empty, so that nothing seems to change with them.
-      return { output: Array.isArray(inputs["input"]) ? [] : (inputs["input"] ?? known("value")) };
+      if (isUnknown(inputs["input"])) return { output: known("value") };
+      return { output: Array.isArray(inputs["input"]) ? [] : inputs["input"] };
     case "tls:index/privateKey:PrivateKey":
       return {
         privateKeyPem: known("private key"),
