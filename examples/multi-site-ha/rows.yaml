@@ -254,7 +254,7 @@ budgets:
 disks:
   says: "MinIO 4 x 100 GB, Prometheus 50 GB, registry 100 GB a site"
   shows: >-
-    let $uses = sites.*.budgets.disks[] | [?asked <= forVolumes].uses[] in
+    let $uses = values(sites)[].budgets.disks[] | [?asked <= forVolumes].uses[] in
     length($uses[?ends_with(service, '/minio') && size==`102400`]) == `8` &&
     length($uses[?workload=='prometheus' && size==`51200`]) >= `2` &&
     length(sites.*.afterwards[] | [?contains(@, 'harbor-images 100 GiB')]) == `2`

@@ -208,7 +208,9 @@ describe("measurements and alerts of two sites, by the real Prometheus and nginx
       const { "Secret/rules": rules, "Secret/configuration": configuration } = heldByPrometheus(name);
       const file = join(lab.folder, "rules.yaml");
       writeFileSync(file, rules?.["isthmus-rules.yaml"] ?? "");
-      assert.match((await execa("promtool", ["check", "rules", file])).stdout, /SUCCESS: 2\d rules found/);
+      const count = rules?.["isthmus-rules.yaml"]?.match(/\bexpr"?:/g)?.length ?? 0;
+      assert.ok(count >= 20, `${count} rules`);
+      assert.match((await execa("promtool", ["check", "rules", file])).stdout, new RegExp(`SUCCESS: ${count} rules`));
       const config = join(lab.folder, "prometheus.yaml");
       writeFileSync(config, configuration?.["prometheus.yaml"] ?? "");
       assert.match((await execa("promtool", ["check", "config", "--syntax-only", config])).stdout, /SUCCESS/);
