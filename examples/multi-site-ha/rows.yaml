@@ -259,7 +259,7 @@ disks:
     length($uses[?workload=='prometheus' && size==`51200`]) >= `2` &&
     length(sites.*.afterwards[] | [?contains(@, 'harbor-images 100 GiB')]) == `2`
   from: [site-a: services.harbor.projects.apps.quota]
-  needs: [prometheus]
+  needs: [prometheus, traefik, cert-manager, servicelb]
 alert-split-brain:
   says: alerts on a split brain
   shows: sites."site-b".objects[?manifest.kind=='PrometheusRule'].manifest.spec.groups[].rules[] | [?alert=='DatabaseWrittenTwice']
