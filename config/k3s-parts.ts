@@ -10,9 +10,11 @@ export function partsOfK3s(
   { kubernetes, from }: { readonly kubernetes: SiteSettings["kubernetes"]; readonly from: SourcePath },
 ): ConfiguredService[] {
   const disabled: readonly string[] = kubernetes.disable;
+  const hasCni = services.some(({ service }) => service.provides.includes("cni"));
   return catalogue
     .filter(({ broughtByK3s }) => broughtByK3s !== undefined && !disabled.includes(broughtByK3s.disabledBy ?? ""))
     .filter(({ broughtByK3s }) => broughtByK3s?.notWith?.flannel !== kubernetes.flannel)
+    .filter(({ provides }) => !(hasCni && provides.includes("cni")))
     .filter(({ broughtByK3s }) => broughtByK3s?.optIn !== true)
     .filter((service) => !services.some((other) => other.service === service))
     .map((service) => ({

@@ -102,10 +102,9 @@ export const notSupported: readonly NotSupported[] = [
     keys: ["datadir", "k3sdatadir", "rancherdatadir", "defaultlocalstoragepath", "localstoragepath"],
   },
   {
-    topic: "another CNI than flannel",
-    so: "the pod network is flannel's: it has to be there before anything else can be installed",
-    instead:
-      "set `kubernetes.flannel` to `vxlan`, `host-gw` or `wireguard-native`; a cluster that runs with another CNI can be taken over with `kubernetes.adopt`",
+    topic: "a CNI as a setting of k3s",
+    so: "a CNI other than flannel is a service, which k3s installs in its place",
+    instead: "add `services.calico`, or the service own-cni with the chart of another one (docs/guide/pod-network.md)",
     keys: [
       "cni",
       "cilium",

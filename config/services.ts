@@ -66,7 +66,8 @@ function configured(
 ): ConfiguredService {
   const read = instanceSchema.safeParse(own);
   const settings = read.success ? read.data : usualSettings;
-  const namespace = rest.service.broughtByK3s?.optIn ? "kube-system" : (settings.namespace ?? instance);
+  const { broughtByK3s, installedByK3s } = rest.service;
+  const namespace = broughtByK3s?.optIn ? "kube-system" : (settings.namespace ?? installedByK3s?.namespace ?? instance);
   return { ...settings, ...rest, instance, namespace };
 }
 

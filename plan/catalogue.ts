@@ -19,6 +19,7 @@ import { argoCd } from "@isthmus/delivery";
 import { external } from "@isthmus/external";
 import { authentik } from "@isthmus/identity";
 import {
+  calico,
   certManager,
   coredns,
   externalDns,
@@ -28,6 +29,7 @@ import {
   kubeProxy,
   linkerd,
   metallb,
+  ownCni,
   serviceLb,
   traefik,
 } from "@isthmus/networking";
@@ -59,6 +61,8 @@ export const catalogue: readonly Service[] = [
   traefik,
   k3sTraefik,
   linkerd,
+  calico,
+  ownCni,
   longhorn,
   nfs,
   localDisk,

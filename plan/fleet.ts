@@ -147,7 +147,11 @@ function planSite(
   // What runs there is planned first: hosts are prepared for it.
   const services = planSiteServices(stated, names);
   const preparation = planPreparation(stated, services.plan, model);
-  const cluster = planSiteCluster(stated.site, namesOnHosts(stated.site, stated.plans, names.all));
+  const cluster = planSiteCluster(stated.site, {
+    names: namesOnHosts(stated.site, stated.plans, names.all),
+    services: stated.plans,
+    chartMirror: model.fleet.chartMirror,
+  });
   const firewall = planFirewall({ ...model, site: stated.site, services: services.plan });
   const machines = planSiteMachines(stated.site, facts.domain, { services: services.plan, firewall });
   const witness = witnessOf(stated.site, model);

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { getAt, type SiteFacts, type Workload } from "@isthmus/core";
+import { flannel } from "@isthmus/networking";
+import { contextOf } from "../tests/kits/proofs/site-facts.ts";
 import { sampleModel } from "../config/testing.ts";
 import { catalogue } from "./catalogue.ts";
 import { withNetworkPolicies } from "./network-policies.ts";
@@ -22,7 +24,9 @@ function plan(instance: string, changes: Partial<ServicePlan> = {}, admits: Work
 
 /** Who is let in by the policies of the first service, by their names. */
 function letIn(services: readonly ServicePlan[], site: SiteFacts = home): Readonly<Record<string, unknown>> {
-  const [first] = withNetworkPolicies(services, site);
+  const offers = flannel.offers?.(contextOf(flannel, { site })) ?? {};
+  const cni = site.kubernetes.flannel === "none" ? [] : [madeUpPlan({ instance: "flannel", offers, partOfK3s: true })];
+  const [first] = withNetworkPolicies([...services, ...cni]);
   return Object.fromEntries((first?.objects ?? []).map(({ id, manifest }) => [id, getAt(manifest, "spec.ingress")]));
 }
 
@@ -73,15 +77,18 @@ describe("network policies", () => {
 
   it("let in the API server by the nodes' own addresses where flannel routes, and everybody with a CNI that is not known", () => {
     const webhook = plan("hook", {}, [{ port: 9443, from: ["apiServer"] }]);
-    const ruleWith = (cni: SiteFacts["kubernetes"]["cni"]): unknown =>
-      getAt(letIn([webhook], { ...home, kubernetes: { ...home.kubernetes, cni } })["network-admit-server"], "1");
+    const ruleWith = (backend: SiteFacts["kubernetes"]["flannel"]): unknown =>
+      getAt(
+        letIn([webhook], { ...home, kubernetes: { ...home.kubernetes, flannel: backend } })["network-admit-server"],
+        "1",
+      );
     const ports = [{ protocol: "TCP", port: 9443 }];
-    assert.deepEqual(ruleWith("flannel-host-gw"), {
+    assert.deepEqual(ruleWith("host-gw"), {
       ports,
       from: home.networks.map(({ cidr }) => ({ ipBlock: { cidr } })),
     });
     // Cilium takes no block of addresses for that of a node.
-    assert.deepEqual(ruleWith("other"), { ports });
+    assert.deepEqual(ruleWith("none"), { ports });
   });
 
   it("stay below the size that etcd takes, however wide the pods' network is", () => {
@@ -124,14 +131,14 @@ describe("network policies", () => {
     const services = ["a", "b"].map((instance) =>
       plan(instance, { namespace: "shared" }, [{ port: 80, from: ["anybody"] }]),
     );
-    const names = withNetworkPolicies(services, home).flatMap(({ objects }) =>
+    const names = withNetworkPolicies(services).flatMap(({ objects }) =>
       objects.map(({ manifest }) => manifest.metadata.name),
     );
     assert.equal(new Set(names).size, 4);
   });
 
   it("turn others away last: a webhook that does not answer for a moment ends a run", () => {
-    const [first] = withNetworkPolicies([plan("hook", {}, [{ port: 9443, from: ["apiServer"] }])], home);
+    const [first] = withNetworkPolicies([plan("hook", {}, [{ port: 9443, from: ["apiServer"] }])]);
     assert.deepEqual(first?.objects.at(-1)?.after, ["object/network-admit-server"]);
   });
 });

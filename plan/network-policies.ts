@@ -1,28 +1,19 @@
-import {
-  addressAfter,
-  cidrRange,
-  prefixLength,
-  unique,
-  type Admission,
-  type Caller,
-  type CapabilityName,
-  type Manifest,
-  type SiteFacts,
-} from "@isthmus/core";
+import { unique, type Admission, type Caller, type CapabilityName, type Manifest } from "@isthmus/core";
+import { cniOf } from "./cni.ts";
 import type { PlacedObject, ServicePlan } from "./service-plans.ts";
 
 /**
  * Services with the NetworkPolicies of their namespaces: pods reach those of their own, and nobody else reaches them but who is
  * stated (`admits`). What pods may call is left open: docs/decisions/0025-who-is-let-in.md.
  */
-export function withNetworkPolicies(services: readonly ServicePlan[], site: SiteFacts): readonly ServicePlan[] {
+export function withNetworkPolicies(services: readonly ServicePlan[]): readonly ServicePlan[] {
   return services.map((service) => ({
     ...service,
-    objects: [...policiesOf(service, services, site), ...service.objects],
+    objects: [...policiesOf(service, services), ...service.objects],
   }));
 }
 
-function policiesOf(service: ServicePlan, services: readonly ServicePlan[], site: SiteFacts): PlacedObject[] {
+function policiesOf(service: ServicePlan, services: readonly ServicePlan[]): PlacedObject[] {
   const { footprint, releases, partOfK3s, admits: named } = service;
   const isOpen = named === undefined && footprint.callersNotKnown === true;
   const jobs = service.objects.filter(({ manifest }) => ["Job", "CronJob"].includes(manifest.kind));
@@ -34,7 +25,7 @@ function policiesOf(service: ServicePlan, services: readonly ServicePlan[], site
     ...(footprint.admits ?? []).map(({ name, selector, ...admission }) => ({ name, selector, admits: [admission] })),
   ];
   const admitted = admitting.flatMap(({ name, selector, admits }) => {
-    const ingress = admits.flatMap((admission) => ruleOf(admission, { service, services, site }));
+    const ingress = admits.flatMap((admission) => ruleOf(admission, { service, services }));
     const podSelector = { matchLabels: selector };
     // Each says who else of the namespace may come: it is there some time before the last one, and after it when they go.
     return ingress.length === 0
@@ -76,13 +67,12 @@ function policy(
 interface Around {
   readonly service: ServicePlan;
   readonly services: readonly ServicePlan[];
-  readonly site: SiteFacts;
 }
 
 /** None where all who could call are capabilities that nobody is at the other side of. */
 function ruleOf({ port, protocol = "TCP", from, labelled }: Admission, around: Around): object[] {
   const ports = port === undefined ? {} : { ports: [{ protocol, port }] };
-  if (from.some((caller) => caller === "anybody" || (isOfNodes(caller) && around.site.kubernetes.cni === "other")))
+  if (from.some((caller) => caller === "anybody" || (isOfNodes(caller) && nodesComeFrom(around) === undefined)))
     return [ports];
   const peers = from
     .flatMap((caller) => peersOf(caller, around))
@@ -91,12 +81,15 @@ function ruleOf({ port, protocol = "TCP", from, labelled }: Admission, around: A
   return peers.length === 0 ? [] : [{ ...ports, from: peers }];
 }
 
-/** Of another CNI it is not known by which addresses they come, and some take no address for that of a node. */
+/** Of some CNIs it is not known by which addresses they come, and some take no address for that of a node. */
+const nodesComeFrom = ({ services }: Around): readonly string[] | undefined => cniOf(services)?.offer.nodesComeFrom;
+
 const isOfNodes = (caller: Caller): boolean => caller === "apiServer" || caller === "nodes";
 
 function peersOf(caller: Caller, around: Around): readonly object[] {
   if (caller === "anybody") return [];
-  if (caller === "apiServer" || caller === "nodes") return nodePeers(around.site);
+  if (caller === "apiServer" || caller === "nodes")
+    return (nodesComeFrom(around) ?? []).map((cidr) => ({ ipBlock: { cidr } }));
   return unique(otherSide(caller, around)).map(ofNamespace);
 }
 
@@ -115,25 +108,4 @@ function otherSide(capability: CapabilityName, { service, services }: Around): r
           (other) => other.instance === (providers[capability] ?? other.instance) && capability in other.offers,
         );
   return called.map(({ namespace }) => namespace);
-}
-
-/** Each node has so large a network for its pods: https://github.com/k3s-io/k3s/blob/v1.34.3%2Bk3s1/pkg/daemons/control/server.go (kube-controller-manager's default) */
-const prefixOfNode = 24;
-
-/** Parts are given out one after the other, also to a node in the place of another; etcd takes no object above 1.5 MiB. */
-const mostNodes = 4096;
-
-/**
- * Processes of nodes, the API server among them, as pods of other nodes see them: by the first address of their node's own part of
- * the pods' network, which no pod ever has. Those of all parts are listed, so that a node that joins is let in at once. With `host-gw`
- * nodes have their own addresses.
- */
-function nodePeers({ kubernetes: { cni, podCidr }, networks }: SiteFacts): readonly object[] {
-  if (cni === "flannel-host-gw")
-    return networks.filter(({ nodes }) => nodes.length > 0).map(({ cidr }) => ({ ipBlock: { cidr } }));
-  const { first } = cidrRange(podCidr);
-  const count = Math.min(2 ** Math.max(0, prefixOfNode - prefixLength(podCidr)), mostNodes);
-  return Array.from({ length: count }, (_, index) => ({
-    ipBlock: { cidr: `${addressAfter(first, index * 2 ** (32 - prefixOfNode)).toString()}/32` },
-  }));
 }

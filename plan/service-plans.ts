@@ -66,7 +66,7 @@ export interface ServicePlan {
   /** What people read of it, by name. */
   readonly outputs: Readonly<Record<string, Reference>>;
   readonly afterwards: readonly string[];
-  /** k3s itself runs it: its namespace and its pods are there before anything is registered. */
+  /** k3s itself runs it, or installs its releases: its namespace and its pods are there before anything is registered. */
   readonly partOfK3s: boolean;
   /** Further namespaces whose pods may connect to it, or anybody; absent: nobody said. */
   readonly admits?: readonly string[] | "anybody" | undefined;
@@ -169,7 +169,7 @@ function withoutParts(
     namespace,
     footprint: onChosenNodes(service.footprint(context), configured),
     claims: lookUp(claims, instance, "instance"),
-    partOfK3s: service.broughtByK3s !== undefined,
+    partOfK3s: (service.broughtByK3s ?? service.installedByK3s) !== undefined,
     admits: configured.admit,
     before: lookUp(before, instance, "instance"),
     providers: lookUp(providers, instance, "instance"),

@@ -34,7 +34,7 @@ export function siteFacts(site: SiteModel, model: Model): SiteFacts {
       version: site.kubernetes.version,
       podCidr: site.kubernetes.clusterCidr,
       serviceCidr: site.kubernetes.serviceCidr,
-      cni: cniOf(site.kubernetes.flannel),
+      flannel: site.kubernetes.flannel,
       localStorage: !site.kubernetes.disable.includes("local-storage"),
       snapshots: snapshotFacts(site.kubernetes.snapshots),
       ...(site.kubernetes.upgrade.drain && { drainSeconds: site.kubernetes.upgrade.drainSeconds }),
@@ -57,11 +57,6 @@ export function siteFacts(site: SiteModel, model: Model): SiteFacts {
 
 const nodesOnOverlay = (nodes: SiteModel["nodes"]): PeerFacts["nodes"] =>
   nodes.flatMap(({ name, overlayAddress: address }) => (address === undefined ? [] : [{ name, address }]));
-
-const cniOf = (backend: SiteModel["kubernetes"]["flannel"]): SiteFacts["kubernetes"]["cni"] => {
-  if (backend === "none") return "other";
-  return backend === "host-gw" ? "flannel-host-gw" : "flannel-overlay";
-};
 
 const networksOf = ({ networks, nodes }: SiteModel): SiteNetwork[] =>
   Object.entries(networks).map(([name, { cidr }]) => {

@@ -1,6 +1,6 @@
 /** Where packets to a node come from, as it can be told by their addresses. */
 export type Origin =
-  /** The other nodes of its site. Pods of other nodes look like them: flannel masquerades what leaves the pods' network. */
+  /** The other nodes of its site. Pods of other nodes look like them: the CNI masquerades what leaves the pods' network. */
   | "nodes"
   /** Those of them that are servers. */
   | "servers"

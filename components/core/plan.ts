@@ -50,6 +50,8 @@ export interface ReleasePlan {
   readonly values: Values;
   /** For each workload of the footprint that this chart runs: where its aspects stand in the values. */
   readonly pods: Readonly<Record<string, PodPlaces>>;
+  /** Images that its operator starts, and that nothing of the chart names. Default: none. */
+  readonly starts?: readonly string[] | undefined;
   /** Why `up` does not wait for its pods, where it cannot: such as a Vault that a person unseals. */
   readonly doesNotWait?: string | undefined;
   readonly timeout: Duration;

@@ -13,6 +13,7 @@ import type { SecretStoreExport } from "./capabilities/secrets.ts";
 import type { ChartNotes } from "./chart-notes.ts";
 import type { Claim, Claimed, Needs } from "./claims.ts";
 import type { Finding } from "./finding.ts";
+import type { GivenUp } from "./given-up.ts";
 import type { Taint } from "./node.ts";
 import type { ObjectPlan, ReleasePlan, SetUp } from "./plan.ts";
 import type { Privileges } from "./privilege.ts";
@@ -147,8 +148,8 @@ export interface SiteFacts {
     readonly version: string;
     readonly podCidr: string;
     readonly serviceCidr: string;
-    /** The CNI, where its packets say who sent them as flannel's do: by a device of its own, or by the nodes' routes. */
-    readonly cni: "flannel-overlay" | "flannel-host-gw" | "other";
+    /** As the stack file has it; it does not run where a service provides `cni`. */
+    readonly flannel: "vxlan" | "host-gw" | "wireguard-native" | "none";
     /** Whether k3s brings its own StorageClass `local-path`, and makes it the default one. */
     readonly localStorage: boolean;
     readonly snapshots: SnapshotFacts;
@@ -219,17 +220,6 @@ export type Offers = { readonly [Name in CapabilityName]?: OfferOf<Name> };
 /** What a provider answers to a claim, by capability. Absent for one: whoever claims it gets what is offered. */
 export type Grants = { readonly [Name in ClaimableName]?: (claim: Claimed<Name>) => GrantOf<Name> };
 
-/** What a person should know of a program that gets no more fixes. */
-export interface GivenUp {
-  /** The day, as 2026-02-11. */
-  readonly since: string;
-  /** What follows from it, as a sentence. */
-  readonly means: string;
-  /** What else would do, as a sentence. */
-  readonly instead: string;
-  readonly see: string;
-}
-
 /**
  * A platform service. Everything but its registration is a pure function of its arguments and the site; functions are
  * called in the order in which they stand here.
@@ -251,6 +241,11 @@ export interface Service<Args = unknown> {
     readonly disabledBy?: string;
     readonly notWith?: { readonly flannel: "none" };
   };
+  /**
+   * k3s installs its charts before any node is Ready, as a CNI needs it; it has no objects. `namespace`: its default one.
+   * Absent: Pulumi installs them once the cluster stands.
+   */
+  readonly installedByK3s?: { readonly namespace?: string };
   /** What it reads beside the stack files. Default: nothing. */
   reads?(args: Args): readonly FilesToRead[];
   /** Capabilities that it cannot do without, beside those that it claims something of. */

@@ -3,6 +3,7 @@ export { clusterAccess, reachedOver, type ClusterAccess } from "./plan/access.ts
 export { checksumsOf, reliedOn } from "./settings/checksums.ts";
 export { checksumsUrl, defaultVersion } from "./settings/pins.ts";
 export { rules } from "./rules.ts";
+export type { InstalledCni } from "./files/cni.ts";
 export { registriesFile } from "./files/registries.ts";
 export {
   agentConfig,

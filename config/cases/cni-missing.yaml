@@ -10,8 +10,8 @@ three-pis:
     line: 8
     path: kubernetes.flannel
     value: '"none"'
-    problem: '"none" leaves the pod network to another CNI, and nothing here installs one: the first server would never become Ready'
-    fix: set `flannel` to `vxlan`, `host-gw` or `wireguard-native`; `none` is for a cluster with its own CNI that is taken over with `adopt`
+    problem: '"none" leaves the pod network to another CNI, and no service provides one: the first server would never become Ready'
+    fix: set `flannel` to `vxlan`, `host-gw` or `wireguard-native`, or add `services.calico` or the service own-cni; `none` alone is for a cluster with its own CNI that is taken over with `adopt`
 
 one-machine:
   base: one-machine
@@ -27,8 +27,8 @@ one-machine:
     line: 14
     path: kubernetes.flannel
     value: '"none"'
-    problem: '"none" leaves the pod network to another CNI, and nothing here installs one: the first server would never become Ready'
-    fix: set `flannel` to `vxlan`, `host-gw` or `wireguard-native`; `none` is for a cluster with its own CNI that is taken over with `adopt`
+    problem: '"none" leaves the pod network to another CNI, and no service provides one: the first server would never become Ready'
+    fix: set `flannel` to `vxlan`, `host-gw` or `wireguard-native`, or add `services.calico` or the service own-cni; `none` alone is for a cluster with its own CNI that is taken over with `adopt`
 
 vms:
   base: vms-on-proxmox
@@ -44,5 +44,5 @@ vms:
     line: 33
     path: kubernetes.flannel
     value: '"none"'
-    problem: '"none" leaves the pod network to another CNI, and nothing here installs one: the first server would never become Ready'
-    fix: set `flannel` to `vxlan`, `host-gw` or `wireguard-native`; `none` is for a cluster with its own CNI that is taken over with `adopt`
+    problem: '"none" leaves the pod network to another CNI, and no service provides one: the first server would never become Ready'
+    fix: set `flannel` to `vxlan`, `host-gw` or `wireguard-native`, or add `services.calico` or the service own-cni; `none` alone is for a cluster with its own CNI that is taken over with `adopt`

@@ -219,8 +219,8 @@ cilium:
     line: 22
     path: kubernetes.flannel
     value: '"cilium"'
-    problem: '"cilium" is not supported (another CNI than flannel): the pod network is flannel''s: it has to be there before anything else can be installed'
-    fix: set `kubernetes.flannel` to `vxlan`, `host-gw` or `wireguard-native`; a cluster that runs with another CNI can be taken over with `kubernetes.adopt`
+    problem: '"cilium" is not supported (a CNI as a setting of k3s): a CNI other than flannel is a service, which k3s installs in its place'
+    fix: 'change `flannel`: add `services.calico`, or the service own-cni with the chart of another one (docs/guide/pod-network.md)'
 
 docker:
   base: three-raspberry-pis

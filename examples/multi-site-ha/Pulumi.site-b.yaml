@@ -64,7 +64,7 @@ config:
         vm: { host: pve-b-4, id: 2127, cores: 2, memory: 8Gi, disk: 60Gi, data: { size: 400Gi, mountPath: /var/lib/rancher/k3s/storage } }
     kubernetes:
       version: v1.34.9+k3s1
-      # Traefik is this program's; ServiceLB, local storage and Flannel are k3s' own.
+      # Traefik is this program's; ServiceLB and local storage are k3s' own.
       disable: [traefik]
       api: { kind: kube-vip, address: 10.1.20.5 }
       clusterCidr: 10.44.0.0/16
@@ -82,6 +82,8 @@ config:
     # The router knows what its DHCP server calls everything else.
     forwards: { lan.site-b.home.arpa: [10.1.20.1] }
     services:
+      # In place of Flannel, which site A keeps.
+      calico: {}
       cert-manager:
         acme:
           email: admin@example.com

@@ -66,7 +66,10 @@ servicelb:
   needs: [cert-manager]
 cni:
   says: Flannel or Calico
-  waits-for: another CNI than Flannel
+  shows: >-
+    (sites."site-a".nodes[].files[] | [?contains(content, 'flannel-backend: vxlan')]) &&
+    (sites."site-b".nodes[].files[] | [?contains(content, 'chart: tigera-operator')])
+  from: [site-b: services.calico]
 vault:
   says: "one Raft cluster over both sites, 3 and 2 servers"
   shows: >-

@@ -53,6 +53,7 @@ config:
       apps: 10.0.20.200-10.0.20.219
       management: 10.0.10.200-10.0.10.209
     services:
+      calico: {}
       metallb: {}
       cert-manager: {}
       traefik: { exposure: private, pool: management, address: 10.0.10.200 }
@@ -69,7 +70,7 @@ config:
         hostName: vault.home.home.arpa
       monitoring:
         retention: 14d
-        memory: 768Mi
+        memory: 640Mi
         grafana: { hostName: grafana.home.home.arpa }
         values:
           kube-prometheus-stack:

@@ -19,7 +19,12 @@ cidrs:
   from: [home: kubernetes.clusterCidr, home: kubernetes.serviceCidr]
 calico:
   says: Calico with network policies
-  waits-for: another CNI than Flannel
+  shows: >-
+    let $files = sites.home.nodes[?role=='server'].files[] in
+    $files[?contains(content, 'flannel-backend: none')] && $files[?contains(content, 'chart: tigera-operator')] &&
+    (sites.home.objects[?manifest.kind=='NetworkPolicy'].manifest.spec.ingress[].from[] | [?ipBlock.cidr=='192.168.0.0/20'])
+  from: [home: services.calico]
+  needs: [cidrs]
 node-port:
   says: services of the types NodePort and LoadBalancer
   shows: >-

@@ -11,6 +11,7 @@ import { openingsOf } from "@isthmus/k3s";
 import { overlayCidr } from "@isthmus/overlay";
 import type { Fleet } from "../../config/fleet-schema.ts";
 import type { SiteModel } from "../../config/load.ts";
+import { installedCniOf } from "../cni.ts";
 import { eitherProtocol, onHosts } from "../host-ports.ts";
 import type { ServicePlan } from "../service-plans.ts";
 
@@ -29,8 +30,8 @@ export function planFirewall(guarded: Guarded): FirewallPlan | undefined {
   if (site.firewall === undefined) return undefined;
   const inOrder = [...site.nodes].sort((a, b) => Number(b.role === "server") - Number(a.role === "server"));
   const addresses = addressesOf(guarded);
-  const { flannel, clusterCidr, serviceCidr } = site.kubernetes;
-  const inside = flannel === "none" ? [] : [clusterCidr, serviceCidr];
+  const { clusterCidr, serviceCidr } = site.kubernetes;
+  const inside = isOfUnknownCni(guarded) ? [] : [clusterCidr, serviceCidr];
   const forwards = services.flatMap(forwardedPorts);
   const planned = inOrder.map((node) => {
     const firewall: NodeFirewall = { ...nodeFirewall(node, guarded), forwards };
@@ -38,6 +39,12 @@ export function planFirewall(guarded: Guarded): FirewallPlan | undefined {
   });
   const over = overlayAddresses(site);
   return { addresses, inside, nodes: planned, ...(over === undefined ? {} : { over }) };
+}
+
+/** Whether nobody says what the site's CNI sends from node to node. */
+function isOfUnknownCni({ site, services }: Pick<Guarded, "site" | "services">): boolean {
+  const cni = installedCniOf(services);
+  return cni === undefined ? site.kubernetes.flannel === "none" : cni.offer.ports === undefined;
 }
 
 /** People of the home, and whatever of the cluster asks by the same way. */
@@ -57,13 +64,14 @@ const ntp: Opening = { port: 123, protocol: "udp", from: ["nodes", "site"] };
 export function nodeFirewall(node: Node, { site, services, fleet }: Guarded): Omit<NodeFirewall, "forwards"> {
   const here = services.flatMap(onHosts).filter(({ runsOn }) => runsOn(node));
   const overlay = portOfOverlay[fleet.overlay?.provider ?? ""];
+  const cni = installedCniOf(services);
   return {
     node: node.name,
-    // What another CNI sends from node to node is not known.
-    trusts: site.kubernetes.flannel === "none" ? ["nodes"] : [],
+    trusts: isOfUnknownCni({ site, services }) ? ["nodes"] : [],
     listens: [
       { port: node.machine?.port ?? 22, protocol: "tcp", from: ["management"] },
-      ...openingsOf(node.role, site.kubernetes),
+      ...openingsOf(node.role, cni === undefined ? site.kubernetes : { ...site.kubernetes, flannel: "none" }),
+      ...(cni?.offer.ports ?? []).map((port) => ({ ...port, from: ["nodes"] as const })),
       ...(overlay === undefined ? [] : [{ port: overlay, protocol: "udp", from: ["anybody"] } as const]),
       ...(site.prepare?.serveTime.includes(node.name) === true ? [ntp] : []),
       ...here.flatMap(({ ports, ofPeople }) =>

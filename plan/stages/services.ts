@@ -46,7 +46,7 @@ export function planSiteServices(
     ...withPublishedNames(withServedNames(plans, all), published),
     ...linksService(facts, known, site.forwards),
   ];
-  const plan = plain(withNetworkPolicies(withHeldLevels(withOwnOutputs(facts.name, described)), facts));
+  const plan = plain(withNetworkPolicies(withHeldLevels(withOwnOutputs(facts.name, described))));
   const whole = plan.filter(({ instance }) => !refused.has(instance));
   return {
     plan,

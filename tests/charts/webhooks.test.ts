@@ -42,6 +42,8 @@ const admission: Readonly<
   },
   "nvidia-device-plugin": { version: "0.20.0", webhook: "none" },
   "linkerd-crds": { version: "2026.8.3", webhook: "none" },
+  "crd.projectcalico.org.v1": { version: "v3.32.1", webhook: "none" },
+  "tigera-operator": { version: "v3.32.1", webhook: "none" },
   "external-dns": { version: "1.21.1", webhook: "none" },
   "prometheus-operator-crds": { version: "31.0.1", webhook: "none" },
   loki: { version: "18.11.0", webhook: "none" },

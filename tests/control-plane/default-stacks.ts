@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { budget } from "@isthmus/availability";
 import type { SitePlan } from "../../plan/plans.ts";
 import { fleetOrRefuse } from "../../plan/stack-files.ts";
+import { crdsMissing } from "../kits/control-plane/crds.ts";
 import { requireControlPlane, type ProgramFiles } from "../kits/control-plane/programs.ts";
 import { runSite, type RunningSite } from "../kits/control-plane/scheduled.ts";
 import { withoutCharts } from "../kits/proofs/chart-data.ts";
@@ -28,7 +29,7 @@ export const budgets = budget(fleet.footprint.topology, fleet.footprint.services
 
 /** The control plane's programs; skips the suite where they are missing, or the charts' data. */
 export function requireAllParts(suite: Mocha.Context): ProgramFiles {
-  requireAll(suite, withoutCharts === undefined ? [] : [withoutCharts]);
+  requireAll(suite, [...(withoutCharts === undefined ? [] : [withoutCharts]), ...crdsMissing()]);
   return requireControlPlane(suite);
 }
 

@@ -18,6 +18,8 @@ const scripts = {
   tailscaled: "services/install.sh",
   cyclonus: "control-plane/install.sh",
   "kube-router": "control-plane/install.sh",
+  "helm-controller": "control-plane/install.sh",
+  "tigera-operator": "control-plane/install.sh",
 } as const;
 
 export type Installed = keyof typeof scripts;

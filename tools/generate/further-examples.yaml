@@ -198,6 +198,11 @@ services:
   home-assistant: { backup: *restic }
   immich: { backup: *restic }
   nginx-proxy-manager: { backup: *restic }
+  cilium:
+    service: own-cni
+    chart: { name: cilium, version: 1.19.0, repository: "https://helm.cilium.io" }
+    ports: [8472/udp, 4240/tcp]
+    nodesComeFrom: [10.0.20.0/24]
   photos:
     service: own
     backup: { by: restic, to: Backblaze B2, every: 7d }

@@ -14,6 +14,7 @@ import { Renderer } from "../../lib/charts/render.ts";
 import { judgementText } from "../../lib/charts/report.ts";
 import { renderedSite } from "../../lib/charts/site.ts";
 import { turned } from "../../lib/charts/turned.ts";
+import { pullK3sCrds } from "../../lib/charts/validity/k3s-crds.ts";
 import { kubernetesVersion, pullDefinitions } from "../../lib/charts/validity/schema-file.ts";
 import { exitCode, say, UsageError, type ExitCode } from "../../lib/command-line.ts";
 import { pinsLine, usedImages } from "../../lib/pins/images.ts";
@@ -96,5 +97,6 @@ async function rendered(fleet: FleetPlan, { config, write }: Options, renderer: 
 async function pullAll(fleet: FleetPlan, helm: Helm, sources: string): Promise<void> {
   mkdirSync(sources, { recursive: true });
   for (const chart of chartsOf(fleet)) await helm.pull(chart, sources);
+  await pullK3sCrds(sources);
   for (const { facts } of fleet.sites) await pullDefinitions(sources, kubernetesVersion(facts.kubernetes.version));
 }

@@ -5,6 +5,7 @@ import type { PlacedRelease } from "../../../plan/service-plans.ts";
 import { factsOf, type ReleaseFacts } from "./facts.ts";
 import type { Helm } from "./helm.ts";
 import { idleValues } from "./idle-values.ts";
+import { manifestsOf } from "./k3s-objects.ts";
 import { judgedObjects, judgedRelease, type JudgedObjects, type Judges, type KnownSite } from "./judged.ts";
 import { mapAt, objectsIn, textAt, type KubernetesObject } from "./kubernetes.ts";
 import { objectsOfPlan, valuesOfPlan } from "./own-objects.ts";
@@ -12,6 +13,7 @@ import { openIn } from "./open-values.ts";
 import { renderedObjects } from "./rendered-objects.ts";
 import { chartFolder, chartSource } from "./sources.ts";
 import { ObjectChecker } from "./validity/checker.ts";
+import { isForHelmController, readK3sCrds } from "./validity/k3s-crds.ts";
 import { kubernetesVersion, readDefinitions } from "./validity/schema-file.ts";
 import { besideAt } from "./webhooks/index.ts";
 import { wholeObjects } from "./whole.ts";
@@ -69,6 +71,9 @@ export class Renderer {
     const objects = await this.objects(release, versionOf(plan));
     const chart = chartSource(chartFolder(this.sources, release.chart));
     const whole = wholeObjects(chart.name, objects);
+    const installer = manifestsOf(plan).filter((one) => isForHelmController(one) && one.metadata.name === name);
+    const seen = factsOf(objects, namespace);
+    const started = (release.starts ?? []).map((image) => ({ image, in: "what its operator starts" }));
     return {
       release: name,
       namespace,
@@ -76,8 +81,9 @@ export class Renderer {
       values: hashOf(values),
       ...openIn(values),
       idle: [],
-      judged: judgedRelease(objects, judges),
-      ...factsOf(objects, namespace),
+      judged: judgedRelease([...installer, ...objects], judges),
+      ...seen,
+      images: [...seen.images, ...started],
       rendered: renderedObjects(objects),
       ...(whole.length === 0 ? {} : { whole }),
     };
@@ -87,6 +93,7 @@ export class Renderer {
   private async judgesOf(plan: SitePlan): Promise<Judges> {
     const all = plan.services.flatMap(objectsOfPlan);
     for (const release of releasesOf(plan)) all.push(...(await this.objects(release, versionOf(plan))));
+    if ([...all, ...manifestsOf(plan)].some(isForHelmController)) all.push(...readK3sCrds(this.sources));
     const kubernetes = versionOf(plan);
     return { checker: this.checkerOf(all, kubernetes), beside: besideAt(plan, all), kubernetes };
   }

@@ -27,6 +27,9 @@ export function usedImages(
     ...plan.services.flatMap((service) =>
       imagesIn(objectsOfPlan(service)).map(({ image }) => [withoutDigest(image), service.instance] as const),
     ),
+    ...plan.services
+      .flatMap(({ releases }) => releases)
+      .flatMap(({ name, starts = [] }) => starts.map((image) => [withoutDigest(image), name] as const)),
   ]);
   const pinned = new Map(Object.entries(pins));
   return [...new Set(users.map(([image]) => image))].sort().map((image) => ({

@@ -1,4 +1,5 @@
 import { toYaml } from "@isthmus/core";
+import { cniManifest, type InstalledCni } from "./cni.ts";
 import * as cis from "./hardening.ts";
 import { kubeVipManifest } from "./kube-vip.ts";
 import { labelTexts, taintText, type K3sNode } from "../plan/node.ts";
@@ -45,6 +46,10 @@ export function nodeFiles(node: K3sNode, settings: K3sSettings, names = ""): rea
     ...(names === "" ? [] : [{ path: `${etc}/hosts`, mode: "0644", content: names, restarts: false }]),
   ];
 }
+
+/** The file of every server from which k3s installs a CNI. */
+export const cniFile = (cni: InstalledCni, { registries }: K3sSettings): HostFile =>
+  manifest("cni", cniManifest(cni, registries));
 
 /** Two who hold one address answer for it in turn: kube-vip goes where the address is somebody else's. */
 const vipManifest = (api: K3sSettings["api"]): string =>

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { urlHost } from "@isthmus/core";
 import type { Parameters } from "@isthmus/remote/script";
 import { checksumsOf } from "../settings/checksums.ts";
+import { cniIdentity, type InstalledCni } from "../files/cni.ts";
 import { agentConfig, registrationFile, serverConfig, type HostFile } from "../files/config.ts";
 import { labelTexts, mountPaths, taintText, type K3sNode } from "./node.ts";
 import { joinCandidates, plannedNodes, type ClusterPlan, type NodePlan } from "./plan.ts";
@@ -37,6 +38,7 @@ export function installParameters(cluster: ClusterPlan, { node, files }: NodePla
     API_KIND: settings.api.kind,
     ...fixedParameters(settings),
     BACKEND_PORT: backendPort[settings.flannel],
+    ...cniParameters(cluster.cni),
     EMBEDDED_REGISTRY: settings.registries.embedded,
     CANDIDATES: joinCandidates(node, cluster.apiAddress, live.servers),
     CA: live.ca,
@@ -57,6 +59,18 @@ function fixedParameters({ clusterCidr, serviceCidr, flannel, secretsEncryption 
     SERVICE_CIDR: serviceCidr,
     FLANNEL: flannel,
     SECRETS_ENCRYPTION: secretsEncryption,
+  };
+}
+
+/** Lists are words. Nothing with flannel, so that no host of such a cluster is visited for them. */
+function cniParameters(cni: InstalledCni | undefined): Parameters {
+  if (cni === undefined) return {};
+  const { ports = [], kernelModules = [], interfaces = [] } = cni;
+  return {
+    CNI: cniIdentity(cni),
+    CNI_PORTS: ports.map(({ protocol, port }) => `${protocol}/${String(port)}`).join(" "),
+    CNI_MODULES: kernelModules.join(" "),
+    CNI_INTERFACES: interfaces.join(" "),
   };
 }
 
@@ -144,6 +158,7 @@ export function preflightParameters(
     API_INTERFACE: api.kind === "kube-vip" ? (api.interface ?? "") : "",
     ...fixedParameters(settings),
     BACKEND_PORT: backendPort[settings.flannel],
+    ...cniParameters(cluster.cni),
     REGISTRY_PORT: registryPort(settings),
     DISK_MIB: settings.diskMib,
     CGROUP_V1: settings.kubeletArguments.includes("fail-cgroupv1=false"),

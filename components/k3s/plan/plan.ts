@@ -2,9 +2,10 @@ import { createHash } from "node:crypto";
 import { urlHost } from "@isthmus/core";
 import { checksumFindings } from "../settings/checksums.ts";
 import { kubeletFindings } from "../settings/kubelet-arguments.ts";
-import { defineRule } from "../rules.ts";
+import { cniFindings } from "./cni-findings.ts";
+import type { InstalledCni } from "../files/cni.ts";
 import type { ClusterFinding } from "../settings/finding.ts";
-import { nodeFiles, type HostFile } from "../files/config.ts";
+import { cniFile, nodeFiles, type HostFile } from "../files/config.ts";
 import { joinOrder, toldOf, type JoinOrder, type K3sNode } from "./node.ts";
 import type { K3sSettings } from "../settings/schema.ts";
 
@@ -19,6 +20,8 @@ export interface ClusterFacts {
   readonly names?: string;
   /** `controller`: system-upgrade-controller replaces the k3s of nodes that run. Default: our scripts do. */
   readonly upgradedBy?: "controller" | undefined;
+  /** Default: flannel, unless the settings turn it off. */
+  readonly cni?: InstalledCni | undefined;
 }
 
 export interface NodePlan {
@@ -33,20 +36,28 @@ export interface ClusterPlan extends Pick<ClusterFacts, "upgradedBy"> {
   /** Says which cluster this is, at a time when its kubeconfig is not known: it never changes in a cluster's life. */
   readonly clusterIdentifier: string;
   readonly apiAddress: string;
+  /** Absent: flannel, or what an adopted cluster has. */
+  readonly cni?: InstalledCni;
   /** The first server starts the cluster; then each waits for the one before it. Agents come after all of them. */
   readonly order: JoinOrder<NodePlan>;
 }
 
 /** What is done to which node in which order. */
-export function planCluster({ name, nodes, settings, names, upgradedBy }: ClusterFacts): ClusterPlan {
+export function planCluster({ name, nodes, settings: stated, names, upgradedBy, cni }: ClusterFacts): ClusterPlan {
+  const settings: K3sSettings = cni === undefined ? stated : { ...stated, flannel: "none" };
+  const onServers = cni === undefined ? [] : [cniFile(cni, settings)];
   const { servers, lanes } = joinOrder(nodes, settings.agentLanes);
-  const planned = (node: K3sNode): NodePlan => ({ node: toldOf(node), files: nodeFiles(node, settings, names) });
+  const planned = (node: K3sNode): NodePlan => ({
+    node: toldOf(node),
+    files: [...nodeFiles(node, settings, names), ...(node.role === "server" ? onServers : [])],
+  });
   return {
     name,
     settings,
     ...(upgradedBy && { upgradedBy }),
     clusterIdentifier: clusterIdentifier(name, settings),
     apiAddress: settings.api.address,
+    ...(cni === undefined ? {} : { cni }),
     order: { servers: servers.map(planned), lanes: lanes.map((lane) => lane.map(planned)) },
   };
 }
@@ -72,30 +83,9 @@ export function clusterIdentifier(name: string, settings: Pick<K3sSettings, "clu
   return `${name}-${digest.slice(0, 8)}`;
 }
 
-const cniMissingRule = defineRule({
-  id: "cni-missing",
-  severity: "high",
-  summary: "The cluster has a pod network.",
-  fix: "Set `kubernetes.flannel` to `vxlan`, `host-gw` or `wireguard-native`; `none` is for adopting a cluster that has its own CNI.",
-  docs: "docs/reference/site.md#kubernetes",
-});
-
 /** What k3s would refuse, or what would be lost later, reported in advance. */
-export function clusterFindings({ nodes, settings }: ClusterFacts): readonly ClusterFinding[] {
-  return [...networkFindings(settings), ...checksumFindings(nodes, settings), ...kubeletFindings(settings)];
-}
-
-/** Nodes are Ready with a pod network only, and nothing comes before they are. A cluster that is taken over has its own already. */
-function networkFindings({ flannel, adopt }: K3sSettings): readonly ClusterFinding[] {
-  if (flannel !== "none" || adopt !== undefined) return [];
-  return [
-    {
-      rule: cniMissingRule.id,
-      about: "flannel",
-      problem: `"none" leaves the pod network to another CNI, and nothing here installs one: the first server would never become Ready`,
-      fix: "set `flannel` to `vxlan`, `host-gw` or `wireguard-native`; `none` is for a cluster with its own CNI that is taken over with `adopt`",
-    },
-  ];
+export function clusterFindings({ nodes, settings, cni }: ClusterFacts): readonly ClusterFinding[] {
+  return [...cniFindings(nodes, settings, cni), ...checksumFindings(nodes, settings), ...kubeletFindings(settings)];
 }
 
 /** Where a server or an agent may look for the cluster, as hosts of a URL, without repetition. */

@@ -242,7 +242,7 @@ export const k3sSettings = z.strictObject({
     .enum(["vxlan", "host-gw", "wireguard-native", "none"])
     .default("vxlan")
     .describe(
-      "How pods of different nodes reach each other; wireguard-native encrypts; none is for adopting a cluster with another CNI (`adopt`). Default: vxlan.",
+      "How pods of different nodes reach each other; wireguard-native encrypts; none is for another CNI: that of an adopted cluster (`adopt`), or of a service such as calico, which turns flannel off by itself. Default: vxlan.",
     ),
   disable: z
     .array(z.enum(["servicelb", "traefik", "local-storage", "metrics-server", "coredns"]))

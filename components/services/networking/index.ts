@@ -1,3 +1,4 @@
+export { calico } from "./calico/definition.ts";
 export { certManager } from "./cert-manager/definition.ts";
 export { coredns } from "./coredns/definition.ts";
 export { externalDns } from "./external-dns/definition.ts";
@@ -7,6 +8,7 @@ export { k3sTraefik } from "./traefik/bundled.ts";
 export { kubeProxy } from "./kube-proxy/definition.ts";
 export { linkerd } from "./linkerd/definition.ts";
 export { metallb } from "./metallb/definition.ts";
+export { ownCni } from "./own-cni/definition.ts";
 export { serviceLb } from "./servicelb/definition.ts";
 export { traefik } from "./traefik/definition.ts";
 export { rules } from "./rules.ts";

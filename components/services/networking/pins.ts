@@ -2,6 +2,18 @@ import type { ChartPin } from "@isthmus/core";
 
 /** Charts of this concern, exactly. Renovate reads the comment above an entry. `kubeVersion` is that of the chart's Chart.yaml at that version. */
 export const charts = {
+  // renovate: datasource=helm depName=tigera-operator registryUrl=https://docs.tigera.io/calico/charts
+  calico: {
+    name: "tigera-operator",
+    version: "v3.32.1",
+    repository: "https://docs.tigera.io/calico/charts",
+  },
+  // renovate: datasource=helm depName=crd.projectcalico.org.v1 registryUrl=https://docs.tigera.io/calico/charts
+  calicoCrds: {
+    name: "crd.projectcalico.org.v1",
+    version: "v3.32.1",
+    repository: "https://docs.tigera.io/calico/charts",
+  },
   // renovate: datasource=helm depName=metallb registryUrl=https://metallb.github.io/metallb
   metallb: {
     name: "metallb",

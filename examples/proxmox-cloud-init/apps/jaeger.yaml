@@ -47,7 +47,7 @@ spec:
           args: [--config, /etc/jaeger/config.yaml]
           ports: [{ containerPort: 4317 }, { containerPort: 4318 }, { containerPort: 16686 }]
           readinessProbe: { httpGet: { path: /status, port: 13133 } }
-          resources: { requests: { memory: 256Mi, cpu: 50m }, limits: { memory: 512Mi } }
+          resources: { requests: { memory: 128Mi, cpu: 50m }, limits: { memory: 512Mi } }
           securityContext:
             { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
           volumeMounts: [{ name: config, mountPath: /etc/jaeger }, { name: traces, mountPath: /data }]

@@ -39,7 +39,7 @@ spec:
           image: docker.io/jellyfin/jellyfin:10.11.4
           ports: [{ name: http, containerPort: 8096 }]
           readinessProbe: { httpGet: { path: /health, port: http } }
-          resources: { requests: { memory: 512Mi, cpu: 250m }, limits: { memory: 1Gi } }
+          resources: { requests: { memory: 384Mi, cpu: 250m }, limits: { memory: 1Gi } }
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
           volumeMounts:
             - { name: config, mountPath: /config }

@@ -2,18 +2,31 @@
 import assert from "node:assert/strict";
 
 import { type K3sSettingsInput } from "@isthmus/k3s";
-import type { K3sNode } from "@isthmus/k3s";
+import type { InstalledCni, K3sNode } from "@isthmus/k3s";
+import { sampleModel } from "../../../config/testing.ts";
+import { catalogue } from "../../../plan/catalogue.ts";
+import { planFleet } from "../../../plan/fleet.ts";
 import { until, type Host, type Lab } from "../../kits/lab/hosts.ts";
+
+/** What a look is told beside the settings. */
+export interface More {
+  readonly roster?: readonly K3sNode[];
+  readonly programs?: readonly string[];
+  readonly cni?: InstalledCni | undefined;
+}
+
+/** Modules are those of the machine that runs the tests. */
+function withCalico(): More {
+  const cni = planFleet(sampleModel("calico", catalogue)).sites[0]?.cluster.cni;
+  assert.ok(cni);
+  return { cni: { ...cni, kernelModules: [] } };
+}
 
 /** The hosts that are looked at, and how. */
 interface Look {
   readonly lab: Lab;
   readonly nodes: readonly K3sNode[];
-  readonly look: (
-    name: string,
-    changes?: Partial<K3sSettingsInput>,
-    more?: { roster?: readonly K3sNode[]; programs?: readonly string[] },
-  ) => Promise<readonly string[]>;
+  readonly look: (name: string, changes?: Partial<K3sSettingsInput>, more?: More) => Promise<readonly string[]>;
   readonly problems: (said: readonly string[]) => readonly string[];
   readonly behind: <T>(host: Host, rules: readonly string[], question: () => Promise<T>) => Promise<T>;
 }
@@ -121,6 +134,29 @@ while True:
     );
     assert.match(at().problems(encrypted).join("\n"), /^UDP 51820 of server-2/);
     assert.deepEqual(direct, []);
+  });
+
+  it("asks Calico's ports in place of flannel's", async () => {
+    const drop = ["-p udp -m multiport --dports 4789,8472 -j DROP", "-p tcp --dport 5473 -j DROP"];
+    const said = await at().behind(at().lab.host("server-2"), drop, () => at().look("server-1", {}, withCalico()));
+    assert.match(said[1] ?? "", /^- UDP 4789, TCP 5473 of server-2 /);
+    assert.match(said[2] ?? "", /between servers, UDP 4789 between all, TCP 5473 between all$/);
+  });
+
+  it("takes Calico's port and routes for its own only where Calico left its interface", async () => {
+    const agent = at().lab.host("agent-1");
+    const look = async () => at().problems(await at().look("agent-1", {}, withCalico()));
+    const device = (name: string) => `ip link add ${name} type vxlan id 4096 dstport 4789; ip link set ${name} up`;
+    await agent.ok(`${device("other")}; ip route add blackhole 10.42.128.0/26`);
+    const beside = await look();
+    await agent.ok(`ip link del other; ${device("vxlan.calico")}; ip route add 10.42.0.7/32 dev vxlan.calico`);
+    const after = await look();
+    await agent.ok("ip link del vxlan.calico; ip route del blackhole 10.42.128.0/26");
+    assert.deepEqual(beside, [
+      "UDP port 4789 is taken by the kernel or another network namespace",
+      "this host already routes 10.42.0.0/16: blackhole 10.42.128.0/26",
+    ]);
+    assert.deepEqual(after, []);
   });
 
   it("does not take a listener's silence on UDP for a firewall", async () => {

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { peersOf, planCluster, preflightParameters, scripts, type K3sSettingsInput } from "@isthmus/k3s";
 import type { K3sNode } from "@isthmus/k3s";
 import { renderCommand, renderInput } from "@isthmus/remote/script";
-import { firewalls } from "./preflight-firewalls.ts";
+import { firewalls, type More } from "./preflight-firewalls.ts";
 import { lookedAtSettings } from "./looked-at.ts";
 import { createLab, requireHosts, until, type Host, type Lab } from "../../kits/lab/hosts.ts";
 
@@ -50,7 +50,7 @@ describe("the look at a host before anything is changed", function () {
   async function look(
     name: string,
     changes: Partial<K3sSettingsInput> = {},
-    { roster = nodes, programs = [] }: { roster?: readonly K3sNode[]; programs?: readonly string[] } = {},
+    { roster = nodes, programs = [], cni }: More = {},
   ): Promise<readonly string[]> {
     const node = nodes.find((one) => one.name === name);
     assert.ok(node);
@@ -58,7 +58,7 @@ describe("the look at a host before anything is changed", function () {
       checksums: { installer: sum, amd64: { binary: sum }, arm64: { binary: sum } },
       ...changes,
     });
-    const plan = planCluster({ name: "site-a", nodes: [...nodes], settings });
+    const plan = planCluster({ name: "site-a", nodes: [...nodes], settings, cni });
     // Wherever the files are from, as the clock is compared with that.
     const got = { SOURCE: release, INSTALLER: `${release}/install.sh` };
     const parameters = {

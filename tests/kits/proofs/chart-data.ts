@@ -156,7 +156,13 @@ export function isRecord(value: unknown): value is Json {
 }
 
 /** Charts that the folder need not have. Any other that it lacks fails its tests. */
-const optional = ["traefik-crds", "tempo", "prometheus-smartctl-exporter"];
+const optional = [
+  "traefik-crds",
+  "tempo",
+  "prometheus-smartctl-exporter",
+  "tigera-operator",
+  "crd.projectcalico.org.v1",
+];
 
 /** Whether what needs this chart is left out, which is then said. */
 export function isLeftOut(chart: string): boolean {

@@ -38,7 +38,7 @@ export function siteFacts(changes: Partial<SiteFacts> = {}): SiteFacts {
       version: "v1.36.2+k3s1",
       podCidr: "10.42.0.0/16",
       serviceCidr: "10.43.0.0/16",
-      cni: "flannel-overlay",
+      flannel: "vxlan",
       localStorage: false,
       snapshots: { pauseMinutes: 360, oldestMinutes: 780, stored: true },
     },

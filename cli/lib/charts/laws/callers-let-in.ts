@@ -198,10 +198,14 @@ const portOf = (pods: RunningPods, port: number, protocol: string): Called => ({
 /**
  * Processes of nodes as pods of other nodes see them: flannel's own device has the first address of its node's /24, of which any may be a
  * node's. https://github.com/flannel-io/flannel/blob/v0.28.0/pkg/backend/vxlan/vxlan.go (RegisterNetwork)
+ * Another CNI says it itself.
  */
-function nodesAsSeen({ plan: { facts } }: RenderedSite): readonly Caller[] {
-  const { cni, podCidr } = facts.kubernetes;
-  if (cni !== "flannel-overlay") return facts.topology.nodes.map(({ address }) => ({ address }));
+function nodesAsSeen({ plan: { facts, cluster } }: RenderedSite): readonly Caller[] {
+  const { podCidr } = facts.kubernetes;
+  const stated = cluster.cni?.nodesComeFrom?.map(cidrRange).flatMap(({ first, last }) => [first, last]);
+  if (stated !== undefined) return stated.map((address) => ({ address: address.toString() }));
+  if (["host-gw", "none"].includes(cluster.settings.flannel))
+    return facts.topology.nodes.map(({ address }) => ({ address }));
   const { first } = cidrRange(podCidr);
   const lastNode = 2 ** (32 - prefixLength(podCidr)) - 256;
   return [0, 256, lastNode].map((places) => ({ address: addressAfter(first, places).toString() }));

@@ -11,7 +11,7 @@ export const objectsValid: Law = {
   breaches: ({ releases, own }: RenderedSite) => [
     ...releases.flatMap(({ plan, facts }) => problems(plan.name, facts.judged)),
     ...own.flatMap(({ service, judged }) =>
-      // The CRDs that k3s installs are in no chart of ours.
+      // The CRDs of k3s' own Traefik are in no chart of ours.
       problems(service.instance, judged).filter(
         ({ problem }) => !(service.partOfK3s && problem.startsWith("no schema of ")),
       ),

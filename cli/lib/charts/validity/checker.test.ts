@@ -28,6 +28,7 @@ const spec = {
     { rule: "!has(self.__keep__dash__of__) || true" },
     { rule: "!has(self.keep__dash__of) || self.keep__dash__of.startsWith('a')" },
     { rule: "self.size >= oldSelf.size" },
+    { rule: "!oldSelf.hasValue() || self.size == oldSelf.value().size", optionalOldSelf: true },
   ],
 };
 const crd: Json = {

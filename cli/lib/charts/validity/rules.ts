@@ -36,11 +36,15 @@ const environment = new Environment({ unlistedVariablesAreDyn: true });
 const withoutNestedHas = (rule: string): string =>
   rule.replaceAll(/\bhas\(([\w.]+\[\d+\][\w.]*)\.(\w+)\)/g, '("$2" in $1)');
 
+/** An object that is made has no former value: https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#field-optional-oldself */
+const onCreation = (rule: string): string =>
+  rule.replaceAll("oldSelf.hasValue()", "false").replaceAll("oldSelf.value()", "self");
+
 function broken(validation: Json, schema: Json, value: unknown): string[] {
   const rule = textAt(validation, "rule") ?? "";
   if (/\boldSelf\b/.test(rule) && validation["optionalOldSelf"] !== true) return [];
   try {
-    if (environment.parse(withoutNestedHas(rule))({ self: celValue(value, schema) }) === true) return [];
+    if (environment.parse(withoutNestedHas(onCreation(rule)))({ self: celValue(value, schema) }) === true) return [];
     return [`${quote(value)} breaks its rule: ${textAt(validation, "message") ?? rule}`];
   } catch (error) {
     const [reason = ""] = (error instanceof Error ? error.message : String(error)).split("\n");

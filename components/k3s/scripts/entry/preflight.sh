@@ -119,12 +119,22 @@ check_size() {
   [ "$free" -ge "$DISK_MIB" ] || finding "$free MiB are free below /var/lib, and $DISK_MIB are needed" 'make room or give it a larger disk'
 }
 
+# A k3s that was stopped or uninstalled leaves the interfaces of a CNI other than flannel, with their ports and routes.
+cni_ran_here() {
+  local name
+  for name in ${CNI_INTERFACES:-}; do
+    if compgen -G "/sys/class/net/$name*" >/dev/null; then return 0; fi
+  done
+  return 1
+}
+
 # Who listens is asked once: it takes a look at every process of this host.
 check_ports() {
   local kind here users port by wanted=' tcp/10250 '
   [ "$ROLE" = agent ] || wanted+='tcp/6443 tcp/2379 tcp/2380 '
   [ "$REGISTRY_PORT" = 0 ] || wanted+="tcp/$REGISTRY_PORT "
   [ "$BACKEND_PORT" = 0 ] || wanted+="udp/$BACKEND_PORT "
+  cni_ran_here || wanted+="${CNI_PORTS:-} "
   while read -r kind _ _ _ here _ users; do
     port=${here##*:}
     if [[ $wanted != *" $kind/$port "* ]]; then continue; fi
@@ -145,19 +155,20 @@ check_addresses() {
 
 # Routes of all tables, as those that a VPN brings; what an earlier k3s left is its own.
 check_networks() {
-  local network route
+  local network route own='dev (cni0|flannel|kube-ipvs0)'
+  if cni_ran_here; then own+="|^blackhole |dev (${CNI_INTERFACES// /|})"; fi
   for network in "$CLUSTER_CIDR" "$SERVICE_CIDR"; do
     route=$({
       ip -o route show table all root "$network"
       ip -o route show table all match "$network"
-    } 2>/dev/null | grep -Ev '^(unreachable |throw )?default|dev (cni0|flannel|kube-ipvs0)' || true)
+    } 2>/dev/null | grep -Ev "^(unreachable |throw )?default|$own" || true)
     [ -z "$route" ] || finding "this host already routes $network: $(sed -n '1s/ *$//p' <<<"${route//\\/ }")" 'choose another cluster or service CIDR, or remove that route'
   done
 }
 
 # Only where the kernel's modules can be looked through.
 check_modules() {
-  local module modules='overlay br_netfilter'
+  local module modules="overlay br_netfilter ${CNI_MODULES:-}"
   command -v modprobe >/dev/null && [ -d "/lib/modules/$(uname -r)" ] || return 0
   [ "$BACKEND_PORT" != 8472 ] || modules+=' vxlan'
   [ "$BACKEND_PORT" != 51820 ] || modules+=' wireguard'

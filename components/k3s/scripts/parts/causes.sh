@@ -124,6 +124,10 @@ give_up() {
   ISTHMUS_UNIT=$UNIT
   find_cause "${STARTED:-}"
   if [ -n "$CAUSE" ]; then fail "$CAUSE ($1)" "$FIX"; fi
+  if [ -n "${CNI:-}" ] && [ "$(node_condition "$NODE" Ready)" = False ]; then
+    fail "$1: it has registered, and is probably waiting for $CNI" \
+      'on a server, look for a helm-install job or a pod of the CNI that does not run: k3s kubectl get pods -A -o wide. If images are still being pulled, run the same command again (docs/guide/pod-network.md)'
+  fi
   fail "$1" 'the journal below names the cause; fix it and run the same command again'
 }
 

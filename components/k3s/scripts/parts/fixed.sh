@@ -16,7 +16,7 @@ fixed_changes() {
   [ -d "$K3S_DATA/server/db/etcd" ] || return 0
   fixed_networks "$1"
   fixed_address "$1"
-  fixed_flannel "$1"
+  fixed_cni "$1"
   fixed_encryption "$1"
 }
 
@@ -42,6 +42,21 @@ fixed_address() {
 }
 
 # Between k3s' own backends it is carried through, node by node. To or from another CNI every pod would have to begin anew.
+fixed_cni() {
+  local running declared
+  running=$(sed -n '1s/^# cni: //p' "$K3S_DATA/server/manifests/isthmus-cni.yaml" 2>/dev/null || true)
+  if [ -z "$running${CNI:-}" ]; then
+    fixed_flannel "$1"
+    return
+  fi
+  running=${running:-$(cni_with "$(told_before flannel-backend)")} declared=${CNI:-$(cni_with "$FLANNEL")}
+  [ "$running" = "$declared" ] ||
+    "$1" "the CNI of this cluster is $running, and $declared is declared" "declare $running again: the CNI is decided when the cluster begins. Another one is another cluster: back up its data, destroy it and create it again"
+}
+
+# cni_with BACKEND: the CNI of a cluster in which k3s installs none.
+cni_with() { if [ "$1" = none ]; then echo 'one that others installed'; else echo flannel; fi; }
+
 fixed_flannel() {
   local running
   running=$(told_before flannel-backend)

@@ -4,6 +4,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { loadScript } from "@isthmus/remote/script";
+import { cniIdentity, type InstalledCni } from "../../files/cni.ts";
+import { cniFile } from "../../files/config.ts";
+import { settingsOf } from "../../testing.ts";
 
 const parts = ["common", "fixed"].map((name) => new URL(`./${name}.sh`, import.meta.url));
 const [first = new URL("."), ...others] = parts;
@@ -28,16 +31,23 @@ interface Server {
   readonly config?: string;
   readonly member?: string;
   readonly etcd?: boolean;
+  /** The CNI that k3s was told to install. */
+  readonly cni?: InstalledCni;
 }
 
 /** What a server finds that cannot be: `etcd` is whether it is a member, `member` where etcd has it, if the API answers. */
 function refused(
   changes: Readonly<Record<string, string>>,
-  { config = told, member = "", etcd = true }: Server = {},
+  { config = told, member = "", etcd = true, cni }: Server = {},
 ): string[] {
   const folder = mkdtempSync(join(tmpdir(), "isthmus-fixed-"));
   mkdirSync(join(folder, "server/cred"), { recursive: true });
   if (etcd) mkdirSync(join(folder, "server/db/etcd"), { recursive: true });
+  if (cni !== undefined) {
+    const { path, content } = cniFile(cni, settingsOf());
+    mkdirSync(join(folder, "server/manifests"));
+    writeFileSync(path.replace("/var/lib/rancher/k3s", folder), content);
+  }
   writeFileSync(join(folder, "config.yaml"), config);
   writeFileSync(join(folder, "server/cred/encryption-config.json"), "{}");
   const script = `set -Eeuo pipefail
@@ -85,6 +95,28 @@ describe("what is decided when the cluster begins", () => {
     assert.deepEqual(refused({}, { config: told.replace("vxlan", "none") }), [
       "flannel is none in this cluster, and vxlan is declared",
     ]);
+  });
+
+  it("is the CNI that k3s installs, and its namespace", () => {
+    const calico = { name: "calico", namespace: "tigera-operator", releases: [] };
+    const declaring = (cni: InstalledCni) => ({ FLANNEL: "none", CNI: cniIdentity(cni) });
+    const withoutFlannel = { config: told.replace("vxlan", "none") };
+    const running = { ...withoutFlannel, cni: calico };
+    const name = "calico (namespace tigera-operator)";
+    const change = (from: string, to: string) => [`the CNI of this cluster is ${from}, and ${to} is declared`];
+    assert.deepEqual(refused(declaring(calico), running), []);
+    assert.deepEqual(refused(declaring(calico), { etcd: false }), []);
+    assert.deepEqual(refused(declaring(calico)), change("flannel", name));
+    assert.deepEqual(refused(declaring(calico), withoutFlannel), change("one that others installed", name));
+    assert.deepEqual(refused({}, running), change(name, "flannel"));
+    assert.deepEqual(
+      refused(declaring({ ...calico, name: "cilium" }), running),
+      change(name, "cilium (namespace tigera-operator)"),
+    );
+    assert.deepEqual(
+      refused(declaring({ ...calico, namespace: "net" }), running),
+      change(name, "calico (namespace net)"),
+    );
   });
 
   it("is where etcd has the server, whatever a run that failed wrote into its configuration", () => {

@@ -14,6 +14,7 @@ targets_of() {
   [ "$REGISTRY_PORT" = 0 ] || ports+=" $REGISTRY_PORT"
   for port in $ports; do echo "tcp/$2/$port"; done
   [ "$BACKEND_PORT" = 0 ] || echo "udp/$2/$BACKEND_PORT"
+  for port in ${CNI_PORTS:-}; do echo "${port%/*}/$2/${port#*/}"; done
 }
 
 # A host is up if any port answers, or if it was found on this network just now.
@@ -98,9 +99,10 @@ check_peers() {
 }
 
 needed_ports() {
-  local text='TCP 10250 between all nodes, 6443 to servers, 2379 and 2380 between servers'
+  local port text='TCP 10250 between all nodes, 6443 to servers, 2379 and 2380 between servers'
   [ "$REGISTRY_PORT" = 0 ] || text+=", $REGISTRY_PORT between all"
   [ "$BACKEND_PORT" = 0 ] || text+=", UDP $BACKEND_PORT between all"
+  for port in ${CNI_PORTS:-}; do port=${port^^} text+=", ${port/\// } between all"; done
   printf %s "$text"
 }
 

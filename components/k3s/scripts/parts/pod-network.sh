@@ -24,7 +24,7 @@ started_with() { printf '%s' "$FLANNEL $EMBEDDED_REGISTRY $INTERFACE"; }
 # Whether the k3s that runs was started so. Of one that was started before this was noted, flannel itself tells.
 runs_as_started() {
   local type public
-  [ "$FLANNEL" != none ] || return 0
+  [ "$FLANNEL" != none ] || [ -n "${CNI:-}" ] || return 0
   if [ -f "$RECORD/k3s.started-with" ]; then
     [ "$(cat "$RECORD/k3s.started-with")" = "$(started_with)" ]
     return

@@ -1,4 +1,4 @@
-import { capabilities, shapes, urlShape, type ClaimableName, type ServiceContext } from "@isthmus/core";
+import { chartShape, capabilities, shapes, type ClaimableName, type ServiceContext } from "@isthmus/core";
 import { z } from "zod";
 import { resticShape } from "../backup/index.ts";
 import { privilegesShape } from "./privileges.ts";
@@ -68,17 +68,7 @@ export const ownSchema = z.strictObject({
     .describe(
       "A folder that Kustomize builds; kubectl or kustomize has to be installed. Excludes manifests and chart.",
     ),
-  chart: z
-    .strictObject({
-      name: shapes.name.describe("The chart's name."),
-      version: z
-        .string()
-        .regex(/^v?\d+\.\d+\.\d+([-+][0-9A-Za-z.+-]+)?$/, "an exact version such as 1.2.3")
-        .describe("Its exact version."),
-      repository: urlShape({ protocol: /^(https|oci)$/, error: "an https or oci URL" }).describe(
-        "Its repository (https://…), or the whole reference of the chart (oci://…).",
-      ),
-    })
+  chart: chartShape
     .optional()
     .describe("A Helm chart; its values stand under values. Excludes manifests and kustomize."),
   claims: z

@@ -1,4 +1,4 @@
-import { defineService } from "@isthmus/core";
+import { addressAfter, cidrRange, defineService, prefixLength, type SiteFacts } from "@isthmus/core";
 import { z } from "zod";
 
 /** k3s' own network between pods. How it carries packets between nodes stands under `kubernetes.flannel`: no node starts without. */
@@ -9,9 +9,29 @@ export const flannel = defineService({
   broughtByK3s: { notWith: { flannel: "none" } },
   requires: () => [],
   provides: ["cni"],
-  // k3s runs a controller of its own for them: https://docs.k3s.io/networking/networking-services#network-policy-controller
-  offers: () => ({ cni: { networkPolicies: true } }),
+  // k3s enforces NetworkPolicies beside it: https://docs.k3s.io/networking/networking-services#network-policy-controller
+  offers: ({ site }) => ({ cni: { name: "flannel", nodesComeFrom: nodesComeFrom(site) } }),
   footprint: () => ({ workloads: [], podSecurity: "privileged", looksNamesUp: false }),
   charts: () => [],
   objects: () => [],
 });
+
+/** Each node has so large a network for its pods: https://github.com/k3s-io/k3s/blob/v1.34.3%2Bk3s1/pkg/daemons/control/server.go (kube-controller-manager's default) */
+const prefixOfNode = 24;
+
+/** Parts are given out one after the other, also to a node in the place of another; etcd takes no object above 1.5 MiB. */
+const mostNodes = 4096;
+
+/**
+ * The first address of each node's own part of the pods' network, which no pod ever has. Those of all parts are listed, so that a node
+ * that joins is let in at once. With `host-gw` nodes have their own addresses.
+ */
+function nodesComeFrom({ kubernetes: { flannel: backend, podCidr }, networks }: SiteFacts): readonly string[] {
+  if (backend === "host-gw") return networks.filter(({ nodes }) => nodes.length > 0).map(({ cidr }) => cidr);
+  const { first } = cidrRange(podCidr);
+  const count = Math.min(2 ** Math.max(0, prefixOfNode - prefixLength(podCidr)), mostNodes);
+  return Array.from(
+    { length: count },
+    (_, index) => `${addressAfter(first, index * 2 ** (32 - prefixOfNode)).toString()}/32`,
+  );
+}
