@@ -10,14 +10,14 @@ import { PodLab } from "../kits/pods/lab.ts";
 import { commandOf, type Pod, type Ran } from "../kits/pods/pod.ts";
 import { afterwards } from "./afterwards.ts";
 import { Authority } from "./certificates.ts";
-import { installedFolder, installMissing } from "./installed.ts";
+import { installMissing } from "./installed.ts";
+import { clientImage } from "./minio-job.ts";
 import { MinioPods } from "./minio-pods.ts";
 import { podProgramsMissing, requireAll } from "./programs.ts";
 import { withTexts } from "./rendered.ts";
 
 const { sites } = fleetOrRefuse(exampleFolder("multi-site-ha"));
 const bucket = "logs-of-site-a";
-const bashAsSh = '#!/bin/bash\nexec -a sh /bin/bash "$@"\n';
 const names = ["site-a", "site-b"] as const;
 type Name = (typeof names)[number];
 const otherOf = (site: Name): Name => (site === "site-a" ? "site-b" : "site-a");
@@ -55,7 +55,7 @@ describe("A bucket that two sites have, by two real MinIOs", function () {
     const authority = new Authority(join(lab.folder, "authority"));
     const set = { members: 1, drivesPerMember: 2, parity: 1 } as const;
     for (const site of names) stores[site] = await MinioPods.create(lab, { ...set, name: `minio-${site}`, authority });
-    clientUsr = await lab.image("mc", { over: [installedFolder("mc")], programs: { "bin/sh": bashAsSh } });
+    clientUsr = await clientImage(lab);
     const env = names.map((site) => ({
       name: `MC_HOST_${site}`,
       value: urlOf(site).replace("//", `//root:${stores[site].password}@`),

@@ -8,18 +8,15 @@ import { inOrder } from "../kits/in-order.ts";
 import { until } from "../kits/lab/command.ts";
 import { afterwards } from "./afterwards.ts";
 import { objectOf, siteOf } from "./default-stacks.ts";
-import { installedFolder, installMissing } from "./installed.ts";
+import { installMissing } from "./installed.ts";
 import { PodLab } from "../kits/pods/lab.ts";
 import { commandOf, type Pod } from "../kits/pods/pod.ts";
+import { clientImage, startJob } from "./minio-job.ts";
 import { MinioPods, storeHost } from "./minio-pods.ts";
 import { podProgramsMissing, requireAll } from "./programs.ts";
-import { renderedObject, withTexts } from "./rendered.ts";
 import { askS3, type Account, type Answered, type Asked } from "./s3.ts";
 
 const site = siteOf("site-a");
-const namespace = "minio";
-/** The image of the client has bash for a shell, and its chart's scripts count on it. */
-const bashAsSh = '#!/bin/bash\nexec -a sh /bin/bash "$@"\n';
 
 describe("MinIO, the real one, as its chart starts it", function () {
   inOrder(this);
@@ -36,7 +33,7 @@ describe("MinIO, the real one, as its chart starts it", function () {
     later(() => lab.remove());
     store = await MinioPods.create(lab);
     pods = store.pods;
-    clientUsr = await lab.image("mc", { over: [installedFolder("mc")], programs: { "bin/sh": bashAsSh } });
+    clientUsr = await clientImage(lab);
   });
 
   const ask = (asked: Asked, by = 0): Promise<Answered> => store.ask(asked, by);
@@ -62,13 +59,7 @@ describe("MinIO, the real one, as its chart starts it", function () {
    * of what the default stacks claim. `only`: the settings, as where nothing is claimed.
    */
   async function runJob(name: string, told: Readonly<Record<string, string>> = {}, only?: "settings"): Promise<Pod> {
-    const rendered = renderedObject(site, "minio", { kind: "Job", name: "minio-post-job" });
-    const job = mapAt(withTexts(rendered, told), "spec", "template", "spec");
-    const containers = listAt(job, "containers");
-    const volumeMounts = containers.flatMap((container) => listAt(container, "volumeMounts"));
-    const spec = { ...job, containers: [{ ...containers[0], volumeMounts, command: ["sleep", "infinity"], args: [] }] };
-    const pod = await lab.pod({ name, namespace, spec, usr: clientUsr, held: store.held() });
-    await pod.start();
+    const { pod, first, containers } = await startJob(lab, { name, told, usr: clientUsr, held: store.held() });
     const succeed = async (container: Json): Promise<void> => {
       let last = "";
       await until(
@@ -83,7 +74,7 @@ describe("MinIO, the real one, as its chart starts it", function () {
         throw new Error(`${String(error)}: ${last}`);
       });
     };
-    if (only === undefined) for (const container of listAt(job, "initContainers")) await succeed(container);
+    if (only === undefined) for (const container of first) await succeed(container);
     const run = containers.filter((container) => only === undefined || container["name"] === "minio-custom-command");
     await Promise.all(run.map(succeed));
     return pod;
@@ -154,7 +145,7 @@ describe("MinIO, the real one, as its chart starts it", function () {
 
   it("takes the account away when nobody claims the bucket any more, leaves the data, and gives it back", async () => {
     const path = `${bucket}/copy`;
-    const job = await runJob("minio-post-job-3", { "backups-site-b,30,,, -- backups-site-b": "--" }, "settings");
+    const job = await runJob("minio-post-job-3", { "backups-site-b,30,,,,locked -- backups-site-b": "--" }, "settings");
     assert.equal(await status({ method: "GET", path, account: peer() }), 403);
     assert.equal((await ask({ method: "GET", path })).text, "of site-b");
     await job.kill();

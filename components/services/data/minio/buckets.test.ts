@@ -28,7 +28,7 @@ describe("buckets of MinIO", () => {
     } as const;
     assert.equal(
       valueOf(claims, "customCommandJob.exitCommand"),
-      "/bin/sh /isthmus/settings.sh photos,14,,50GiB, logs,,90,, wiki,,,, -- photos logs wiki",
+      "/bin/sh /isthmus/settings.sh photos,14,,50GiB,,locked logs,,90,, wiki,,,, -- photos logs wiki",
     );
     assert.deepEqual(valueOf(claims, "buckets"), [
       { name: "photos", policy: "none", purge: false, versioning: true, objectlocking: true },

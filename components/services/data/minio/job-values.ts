@@ -107,5 +107,7 @@ function settingsOf(
 }
 
 /** As `settings.sh` reads it. MinIO writes `GiB`. */
-const toWord = ({ name, keepDeleted, expireAfter, quota }: Bucket, sites: readonly string[]): string =>
-  [name, keepDeleted, expireAfter, quota && `${quota}B`, sites.join("+")].map((part) => part ?? "").join(",");
+const toWord = ({ name, keepDeleted, expireAfter, quota, locked }: Bucket, sites: readonly string[]): string =>
+  [name, keepDeleted, expireAfter, quota && `${quota}B`, sites.join("+"), ...(locked ? ["locked"] : [])]
+    .map((part) => part ?? "")
+    .join(",");

@@ -1,6 +1,6 @@
 #!/bin/sh
 # What the jobs of MinIO's chart cannot do, after each upgrade: what a bucket keeps, for how long and how much, and accounts that nobody declares any more.
-# Told: `BUCKET,DAYS FOR WHAT IS DELETED,DAYS FOR EVERYTHING,QUOTA,SITE+SITE` each, then --, then all accounts. What is not stated is empty. Data is never deleted.
+# Told: `BUCKET,DAYS FOR WHAT IS DELETED,DAYS FOR EVERYTHING,QUOTA,SITE+SITE` each, and `,locked` if it has locks, then --, then all accounts. What is not stated is empty. Data is never deleted.
 set -eu
 ours=isthmus
 
@@ -27,8 +27,23 @@ rules() {
   store ilm rule import "myminio/$bucket" <"/tmp/$ours-rules"
 }
 
+# A full store makes a bucket, fails to save its locks, and keeps the bucket. Without them its account can wipe it out, with all versions. Locks cannot be
+# added later, so a bucket that holds nothing is made again.
+with_locks() {
+  store mb --with-lock --ignore-existing "myminio/$bucket" >/dev/null || return 1
+  locks=$(store retention info --default "myminio/$bucket" 2>&1) && return 0
+  case $locks in *'does not support locking'*) ;; *) echo "$locks" && return 1 ;; esac
+  content=$(store ls --versions "myminio/$bucket/") || return 1
+  if [ -n "$content" ]; then
+    echo "$bucket has data and no locks, so its account can delete old versions, too. To get locks, copy the data to a new bucket" >&3
+  else
+    store rb "myminio/$bucket" && store mb --with-lock "myminio/$bucket"
+  fi
+}
+
 settle() {
   bucket=$1 deleted=$2 all=$3 quota=$4
+  [ -z "$5" ] || patiently with_locks 3>&1
   patiently store stat "myminio/$bucket"
   # The chart leaves a bucket that was there before as it is.
   [ -z "$deleted" ] || patiently store version enable "myminio/$bucket"
@@ -53,10 +68,10 @@ take_away() {
 
 copies=' '
 while [ "$1" != -- ]; do
-  IFS=, read -r name deleted all quota sites <<END
+  IFS=, read -r name deleted all quota sites locked <<END
 $1
 END
-  settle "$name" "$deleted" "$all" "$quota"
+  settle "$name" "$deleted" "$all" "$quota" "$locked"
   while [ -n "$sites" ]; do
     copies="$copies$name/$ours-${sites%%+*} "
     case $sites in *+*) sites=${sites#*+} ;; *) sites='' ;; esac
