@@ -1,4 +1,6 @@
+import { hashOf } from "./data-hash.ts";
 import type { ObjectPlan } from "./plan.ts";
+import { generated, referencesIn, type Reference } from "./reference.ts";
 import { serverNames, type TlsServer } from "./server-names.ts";
 import type { ServiceContext } from "./service.ts";
 
@@ -10,6 +12,19 @@ interface SecretData {
   readonly data: Readonly<Record<string, unknown>>;
   /** Default: Opaque. */
   readonly type?: string | undefined;
+}
+
+/**
+ * Annotations for pods that read the generated passwords in `data`. A pod reads them when it starts, so a new password has to replace it.
+ * A secret of the stack gets none: a person chose it, and its fingerprint would help to guess it.
+ */
+export function passwordMarks(data: unknown): Readonly<Record<string, Reference>> {
+  const names = referencesIn(data).flatMap((leaf) =>
+    "$generated" in leaf && leaf.part === "password" ? [leaf.$generated] : [],
+  );
+  return Object.fromEntries(
+    names.map((name) => [`isthmus.dev/grant-${hashOf(name).slice(0, 8)}`, generated(name, "fingerprint")]),
+  );
 }
 
 /** A Secret in the service's namespace. Values are references: what they stand for is known only when it is deployed. */

@@ -1,4 +1,4 @@
-import { generated, hashOf, isReference, opaqueSecret, referencesIn, type ObjectPlan } from "@isthmus/core";
+import { hashOf, isReference, opaqueSecret, passwordMarks, type ObjectPlan } from "@isthmus/core";
 import { grantSecrets } from "../own/definition.ts";
 import { nameOf, type App, type Process } from "./app.ts";
 
@@ -43,13 +43,5 @@ export const grantsOf = (app: App, { usesClaims }: Process) =>
 /** Pods read their settings when they start: these annotations replace them when a file, a grant or a generated password changes. */
 export function restartMarks(app: App, process: Process) {
   const read = [settingsOf(process), grantsOf(app, process).map(({ entries }) => entries)];
-  const passwords = referencesIn(read).flatMap((leaf) =>
-    "$generated" in leaf && leaf.part === "password" ? [leaf.$generated] : [],
-  );
-  return {
-    "isthmus.dev/settings": hashOf(read).slice(0, 12),
-    ...Object.fromEntries(
-      passwords.map((name) => [`isthmus.dev/grant-${hashOf(name).slice(0, 8)}`, generated(name, "fingerprint")]),
-    ),
-  };
+  return { "isthmus.dev/settings": hashOf(read).slice(0, 12), ...passwordMarks(read) };
 }

@@ -21,6 +21,7 @@ import { defineRule } from "../rules.ts";
 import { guarded, ownBackup, ownBackupFindings, resticOf } from "./backup.ts";
 import { manifestFindings, manifestsOf } from "./manifests.ts";
 import { forNoPods, inMesh, levelInMesh } from "./mesh.ts";
+import { restartedWith } from "./restarts.ts";
 import { ownSchema, writtenClaims, type OwnArgs, type OwnContext } from "./schema.ts";
 import { callersAreKnown } from "./callers.ts";
 import { forNoVolume, manifestsWithVolumes } from "./volumes.ts";
@@ -173,14 +174,15 @@ const ownSecrets = (context: OwnContext): ObjectPlan[] =>
 /** Pods come last: what they read is there when they start. */
 function ownObjects(context: OwnContext): ObjectPlan[] {
   const workloads = new Map(ownWorkloads(context).map((workload) => [workload.name, workload]));
-  const secrets = [...grantSecrets(context), ...ownSecrets(context)].map(({ id }) => `object/${id}`);
+  const granted = grantSecrets(context);
+  const secrets = [...granted, ...ownSecrets(context)].map(({ id }) => `object/${id}`);
   const isCopied = writtenClaims(context.args).some(
     ({ capability }) => capability === "syncedSecrets" || capability === "mountedSecrets",
   );
   const waiting = isCopied ? { doesNotWait: "a person may have to open the store of secrets first" } : {};
   const waits = ownBackup(context)?.waits;
   const planned = manifestsWithVolumes(context).map((manifest) => ({
-    manifest: inMesh(context, guarded(context, manifest)),
+    manifest: inMesh(context, guarded(context, restartedWith(granted, manifest))),
     workload: workloads.get(workloadName(manifest)),
   }));
   const others = planned

@@ -1,7 +1,7 @@
-import type { ReleasePlan, Values } from "@isthmus/core";
+import { passwordMarks, type ReleasePlan, type Values } from "@isthmus/core";
 import { charts } from "../pins.ts";
 import { certificates } from "./certificates.ts";
-import { environmentFrom, grantsOf } from "./connections.ts";
+import { bucketSecret, connectionsSecret, environmentFrom, grantsOf } from "./connections.ts";
 import { keysKnownToAll, registryUser } from "./keys.ts";
 import { secretsOf } from "./names.ts";
 import { loginOf } from "./robots.ts";
@@ -17,7 +17,8 @@ export function harborRelease(context: Context): ReleasePlan {
   const secretName = tls;
   // Of several one stays where nodes are drained.
   const several = args.members > 1 ? { podDisruptionBudget: { enabled: true } } : {};
-  const server = { podAnnotations: keysKnownToAll(context), ...several };
+  const granted = passwordMarks([connectionsSecret(context), bucketSecret(context)]);
+  const server = { podAnnotations: { ...keysKnownToAll(context), ...granted }, ...several };
   return {
     name: instance,
     namespace,
@@ -73,7 +74,7 @@ export function harborRelease(context: Context): ReleasePlan {
       nginx: several,
       metrics: { enabled: true },
       exporter: {
-        podAnnotations: { "prometheus.io/scrape": "true", "prometheus.io/port": "8001" },
+        podAnnotations: { "prometheus.io/scrape": "true", "prometheus.io/port": "8001", ...granted },
         extraEnvVars: environment.exporter,
       },
       // Ours: trivy.ts.
