@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { getAt } from "@isthmus/core";
 
 import { changed, disposing, must, needsPulumi } from "../kits/engine/harness.ts";
 import { Homelab } from "../kits/engine/homelab.ts";
@@ -44,6 +45,21 @@ describe("claims of a person's own application", function () {
     for (const { "ca.crt": ca } of [visits, sessions]) assert.match(ca ?? "", /^-----BEGIN CERTIFICATE-----/);
   });
 
+  it("are granted by MinIO: its job makes the bucket, and an account with the key that the application has", () => {
+    const {
+      bucket,
+      AWS_ACCESS_KEY_ID: account,
+      AWS_SECRET_ACCESS_KEY: key,
+    } = entriesOf("paperless", "paperless-files");
+    const values = home.valuesOf("minio");
+    const named = (list: string, field: string, name: unknown) =>
+      (getAt(values, list) as readonly Record<string, string>[]).find((one) => one[field] === name);
+    assert.equal(named("buckets", "name", bucket)?.["versioning"], true);
+    const { existingSecret = "", existingSecretKey = "" } = named("users", "accessKey", account) ?? {};
+    assert.match(key ?? "", /^\w{20,}$/);
+    assert.equal(entriesOf("minio", existingSecret)[existingSecretKey], key);
+  });
+
   it("are granted by what stands outside, with the stack's own secrets", () => {
     assert.equal(entriesOf("paperless", "paperless-photos")["password"], "canary-photosPassword");
     assert.equal(entriesOf("paperless", "paperless-login")["client-secret"], "canary-paperlessClient");
@@ -55,6 +71,21 @@ describe("claims of a person's own application", function () {
 
   it("change nothing when nothing changed", async () => {
     assert.deepEqual(changed(must(await home.up()).done), []);
+  });
+
+  it("restart the pods that read a password when it is replaced", async () => {
+    const paperless = { kind: "Deployment", name: "paperless", namespace: "paperless" };
+    const now = () => [
+      entriesOf("paperless", "paperless-database")["password"],
+      getAt(home.objectOf(paperless), "spec.template"),
+    ];
+    const [password, pods] = now();
+    const replaced = "**:RandomPassword::*cloudnative-pg-db-paperless";
+    must(await home.up("--replace", replaced));
+    const [nextPassword, nextPods] = now();
+    assert.notEqual(nextPassword, password);
+    assert.equal(entriesOf("cloudnative-pg", "cloudnative-pg-db-paperless")["password"], nextPassword);
+    assert.notDeepEqual(nextPods, pods);
   });
 
   it("keep the volume that is there when another kind is asked for: nobody replaces it with an empty one", async () => {

@@ -50,8 +50,7 @@ describe("a Secret that an application has out of the site's store", function ()
     assert.deepEqual([getAt(rule, "resources"), getAt(rule, "resourceNames")], [["serviceaccounts/token"], [account]]);
 
     // What the program has a server tell Vault: the role is for that account, and its policy for what is copied.
-    const services = fleetOrRefuse("examples/ha-pi-proxmox").sites.flatMap((site) => site.services);
-    const told = services.find(({ instance }) => instance === "vault")?.setUp?.parameters;
+    const told = toldVault();
     const [roles, policies] = [texts(told?.["ROLES"]), texts(told?.["POLICIES"])];
     const role = String(getAt(vault, "auth.kubernetes.role"));
     const bound = roles.indexOf(role);
@@ -60,6 +59,48 @@ describe("a Secret that an application has out of the site's store", function ()
     const [, folder] = /path "([^"*]+)\*"/.exec(policy) ?? [];
     assert.equal(folder, `${String(getAt(vault, "path"))}/data/apps/reader/`);
     assert.ok(`kv/data/${String(getAt(entry, "remoteRef.key"))}`.startsWith(folder));
+  });
+
+  it("is a file by Secrets Store CSI, too: the class that its pods mount logs in by a role that Vault has for them", () => {
+    const pods = getAt(home.objectOf({ kind: "Deployment", name: "reader", namespace }), "spec.template.spec");
+    const name = String(getAt(pods, "volumes.0.csi.volumeAttributes.secretProviderClass"));
+    const asked = getAt(home.objectOf({ kind: "SecretProviderClass", name, namespace }), "spec.parameters");
+    const [roles, role] = [texts(toldVault()?.["ROLES"]), String(getAt(asked, "roleName"))];
+    const account = getAt(pods, "serviceAccountName") ?? "default";
+    assert.deepEqual(roles.slice(roles.indexOf(role)).slice(0, 3), [role, account, namespace]);
+    assert.deepEqual(JSON.parse(String(getAt(asked, "objects"))), [
+      { objectName: "admin-password", secretPath: "kv/data/apps/reader/admin", secretKey: "password" },
+    ]);
+  });
+
+  it("stands beside Vault's own login, whose secret is the one that Authentik has for it", () => {
+    const { secret = "" } = home.entriesOf("vault", String(toldVault()?.["OIDC_SECRET"]));
+    assert.match(secret, /^\w{32,}$/);
+    assert.ok(Object.values(home.entriesOf("authentik", "authentik-keys")).includes(secret));
+  });
+
+  it("stands beside a claim of a share, whose class the driver of NFS makes", () => {
+    const claim = home.objectOf({ kind: "PersistentVolumeClaim", name: "media", namespace: "jellyfin" });
+    const classes = getAt(home.valuesOf("nfs"), "storageClasses") as readonly object[];
+    const found = classes.find((one) => getAt(one, "name") === getAt(claim, "spec.storageClassName"));
+    assert.deepEqual(
+      [getAt(found, "parameters.server"), getAt(found, "parameters.share")],
+      ["truenas.home.arpa", "/mnt/tank/media"],
+    );
+  });
+
+  it("comes from nothing in the order of what each one needs to start, and Vault is set up last", () => {
+    const last = "home-k3s-set-up-vault";
+    const chains = [
+      ["longhorn-longhorn", "vault-vault", "external-secrets-external-secrets", "reader-deployment-reader", last],
+      ["cert-manager-cert-manager", "vault-vault", "secrets-store-csi-secrets-store-csi", "reader-deployment-reader"],
+      ["longhorn-longhorn", "cloudnative-pg-cloudnative-pg", "authentik-authentik", last],
+    ];
+    for (const chain of chains)
+      assert.deepEqual(
+        made.filter((name) => chain.includes(name)),
+        chain,
+      );
   });
 
   // Of the same homelab, which is brought up once.
@@ -71,6 +112,11 @@ describe("a Secret that an application has out of the site's store", function ()
     );
   });
 });
+
+const toldVault = () =>
+  fleetOrRefuse("examples/ha-pi-proxmox")
+    .sites.flatMap((site) => site.services)
+    .find(({ instance }) => instance === "vault")?.setUp?.parameters;
 
 const secrets = [
   "cloudflareToken",

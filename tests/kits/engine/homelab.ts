@@ -10,7 +10,8 @@ import { Fleet, must, type Run } from "./harness.ts";
 interface Manifest {
   readonly kind: string;
   readonly name: string;
-  readonly namespace: string;
+  /** Absent: it stands in none. */
+  readonly namespace?: string;
 }
 
 /** A copy of stack files with one site, apart from the program as `isthmus init` writes them, and the simulated cluster that they become. */
@@ -61,6 +62,16 @@ export class Homelab {
       );
     assert.ok(found !== undefined, `there is no ${kind} ${namespace}/${name}`);
     return getAt(revealAll(found.state), "inputs");
+  }
+
+  /** The values of a Helm release in the cluster. */
+  valuesOf(release: string): unknown {
+    const found = this.fleet.store
+      .list("kubernetes")
+      .map(({ state }) => getAt(revealAll(state), "inputs"))
+      .find((inputs) => getAt(inputs, "name") === release && getAt(inputs, "chart") !== undefined);
+    assert.ok(found !== undefined, `there is no release ${release}`);
+    return getAt(found, "values");
   }
 
   /** The entries of a Secret in the cluster, as a pod reads them. */
