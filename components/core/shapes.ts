@@ -52,6 +52,9 @@ export const shapes = {
     .string()
     .regex(dnsLabel, "a name of lower-case letters, digits and hyphens, at most 63, such as main or vault-2"),
   hostName: z.string().regex(dnsName, "a DNS name in lower case, such as vault.site-a.home.arpa"),
+  loginGroup: z
+    .string()
+    .regex(/^[\w.@/-]+( [\w.@/-]+)*$/, "the name of a group, such as admins: letters, digits, spaces and . _ @ / -"),
   srvName: z.string().regex(srvName, "a service and its transport as SRV records name them, such as _minecraft._tcp"),
   // https://github.com/torvalds/linux/blob/v6.12/net/core/dev.c (`dev_valid_name`): at most 15 characters, no slash, colon or space.
   networkInterface: z

@@ -107,6 +107,13 @@ export class VaultPods {
     for (const pod of this.pods) pod.hold(this.given);
   }
 
+  /** Another configuration, as it is: a server reads it when it starts. */
+  configure(change: (text: string) => string): void {
+    const [name, key] = ["ConfigMap/vault-config", "extraconfig-from-values.hcl"];
+    this.given = { ...this.given, [name]: { [key]: change(this.given[name]?.[key] ?? "") } };
+    for (const pod of this.pods) pod.hold(this.given);
+  }
+
   /** Renews the certificate. */
   renew(): void {
     this.give("vault-tls", this.authority.issue(this.certificate()));

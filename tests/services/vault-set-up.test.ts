@@ -1,7 +1,19 @@
 import assert from "node:assert/strict";
+import { X509Certificate } from "node:crypto";
+import { getAt } from "@isthmus/core";
+import { textAt } from "../../cli/lib/charts/kubernetes.ts";
+import { vault } from "../../components/services/secrets/vault/definition.ts";
 import { inOrder } from "../kits/in-order.ts";
+import { until } from "../kits/lab/command.ts";
+import { contextOf } from "../kits/proofs/site-facts.ts";
 import { afterwards } from "./afterwards.ts";
-import { filesIn, requireVaultLab, VaultLab } from "./vault-lab.ts";
+import { hostName } from "./vault-api.ts";
+import { filesIn, requireVaultLab, tokenOf, VaultLab } from "./vault-lab.ts";
+import { LoginProvider } from "./vault-login-provider.ts";
+
+const contextWith = (args: object) =>
+  contextOf(vault, { args: { reach: { network: "overlay", port: 30020 }, hostName, ...args } });
+const unsealSecret = { apiVersion: "v1", kind: "Secret", metadata: { name: "vault-unseal", namespace: "vault" } };
 
 /** What the script is told where pods of those namespaces claimed paths. */
 const claimed = (...claims: readonly (readonly [string, string])[]) => ({
@@ -106,13 +118,109 @@ describe("Vault as the program sets it up, by the real OpenBao and API server", 
     assert.equal((await lab.as(people, "GET", "auth/kubernetes/role/other-vault")).status, 404);
   });
 
-  it("opens by itself after a power cut, with nobody there", async () => {
+  const pki = { domains: ["devices.home.arpa"] };
+  const stated = contextWith({ login: { admins: ["admins"] }, pki });
+  const claim = vault.claims?.(stated).find(({ capability }) => capability === "identity");
+  const redirectUris = getAt(claim, "ask.redirectUris") as readonly string[];
+  let provider: LoginProvider;
+  let admin: string | undefined;
+  let authority: string | undefined;
+
+  const setUpFor = (admins: readonly string[], told: object = {}) => {
+    const { parameters } = vault.setUp!(contextWith({ login: { admins }, pki }))!;
+    const client = { OIDC_ISSUER: provider.issuer, OIDC_CLIENT: provider.client.id };
+    return lab.setUp({ told: { ...parameters, ...client, ...told } });
+  };
+  const rootOfPki = async () => textAt(await lab.as("", "GET", "isthmus-pki/cert/ca"), "data", "certificate");
+
+  it("lets people of the stated groups in by OpenID Connect, for an hour", async () => {
+    provider = await LoginProvider.create(lab, people ?? "", redirectUris);
+    const { metadata } = vault.objects(stated).find(({ id }) => id === "login")!.manifest;
+    const stringData = { secret: provider.client.secret, ca: lab.vault.authority.certificate };
+    await lab.cluster.api.apply({
+      ...unsealSecret,
+      metadata: { name: metadata.name, namespace: "vault" },
+      stringData,
+    });
+    const { code, said } = await setUpFor(["others", "admins"]);
+    assert.equal(code, 0, said);
+    assert.ok(!said.includes(provider.client.secret));
+    const answer = await provider.logIn(redirectUris[0] ?? "");
+    assert.equal(getAt(answer, "auth.lease_duration"), 3600, JSON.stringify(answer));
+    admin = textAt(answer, "auth", "client_token");
+    assert.equal((await lab.as(admin, "GET", "kv/data/apps/reader/login")).status, 200);
+  });
+
+  it("issues certificates for the stated domains alone, by the step that preview prints", async () => {
+    const step = vault.afterwards!(stated).find((line) => line.includes("/issue/")) ?? "";
+    const command = /sh -c '(.*)'/.exec(step)?.[1] ?? "";
+    const jwt = await tokenOf(lab.cluster.api, "vault/vault-people");
+    const { code, out } = await first().exec(["sh", "-c", command], jwt);
+    assert.equal(code, 0, out);
+    const issued = new X509Certificate(/^certificate +(-----BEGIN[^]*?END CERTIFICATE-----)/m.exec(out)?.[1] ?? "");
+    authority = await rootOfPki();
+    assert.ok(issued.verify(new X509Certificate(authority ?? "").publicKey));
+    assert.equal(issued.subjectAltName, "DNS:nas.devices.home.arpa");
+    const other = await first().exec(["sh", "-c", command.replace("devices.home.arpa", "example.com")], jwt);
+    assert.match(other.out, /common name nas.example.com not allowed/);
+  });
+
+  it("shuts a group out that is taken away, also where the provider does not answer, and keeps its authority", async () => {
+    const { code, said } = await setUpFor(["others"], { OIDC_ISSUER: "https://127.0.0.1:1", WAIT_SECONDS: 0 });
+    assert.equal(code, 1);
+    assert.match(said, /because: vault gets no description of the login provider https:\/\/127.0.0.1:1/);
+    assert.match(JSON.stringify(await provider.logIn(redirectUris[0] ?? "")), /claim \\"groups\\" does not match/);
+    assert.equal(await rootOfPki(), authority);
+  });
+
+  it("takes the login away with its tokens when `login` and `pki` are removed; the authority stays, and issues for nobody", async () => {
+    const { code, said } = await lab.setUp();
+    assert.equal(code, 0, said);
+    assert.equal((await lab.as(admin, "GET", "kv/data/apps/reader/login")).status, 403);
+    assert.equal(await lab.pod("vault/vault-people", "certificates"), undefined);
+    assert.equal(await rootOfPki(), authority);
+  });
+
+  it("stays sealed with the key of another Vault, says where the right one is, and touches no data", async () => {
+    await lab.powerOff();
+    await lab.cluster.api.remove(unsealSecret);
+    const ofAnother = Buffer.alloc(32, 7).toString("base64");
+    await lab.handOver({ keys: ofAnother });
+    lab.vault.give("vault-unseal", { keys: ofAnother });
+    await lab.start();
+    await until("the keeper says why", () => /still sealed: [^]*invalid key/.test(first().said), { timeoutMs: 60_000 });
+    const { code, printed, said } = await lab.setUp({ told: { WAIT_SECONDS: 0 } });
+    assert.deepEqual([code, printed], [1, ""]);
+    assert.match(said, /because: vault-0 vault-1 vault-2 did not open[^]*pulumi stack output unsealKeys/);
+  });
+
+  it("takes a Secret that a person got wrong for no mark of its own", async () => {
+    await lab.cluster.api.remove(unsealSecret);
+    await lab.handOver({ "keys.txt": key });
+    // A single server that is sealed looks like one whose initialisation was cut off.
+    const before = filesIn(first());
+    const { code, said } = await lab.setUp({ told: { SERVERS: ["vault-0"] } });
+    assert.equal(code, 1);
+    assert.match(said, /because: the Secret vault-unseal of vault has entries, but no key in `keys`/);
+    assert.deepEqual(filesIn(first()), before);
+  });
+
+  it("opens by itself after a power cut, with nobody there, and has what it had", async () => {
+    await lab.cluster.api.remove(unsealSecret);
+    await lab.handOver({ keys: key });
     await lab.powerOff();
     await lab.start();
     await lab.open();
+    const read = async () => (await lab.as(people, "GET", "kv/data/apps/reader/login")).status === 200;
+    await until("it has what it had", read, { timeoutMs: 60_000, everyMs: 250 });
   });
 
+  // With the configuration of `product: openbao`, in which nobody may add an audit device by the API.
   it("leaves a server alone that a person initialised, and says how to hand the keys over", async () => {
+    const [release] = vault.charts(contextWith({ product: "openbao" }));
+    lab.vault.configure(() =>
+      String(getAt(release, "values.server.ha.raft.config")).replaceAll("vault-openbao", "vault"),
+    );
     await lab.beginAnew();
     await lab.vault.init(["operator", "init", "-key-shares=5", "-key-threshold=3"]);
     const before = filesIn(first());
@@ -127,6 +235,8 @@ describe("Vault as the program sets it up, by the real OpenBao and API server", 
     const after = await lab.setUp();
     assert.equal(after.code, 0, after.said);
     await lab.open();
+    const { data } = await lab.as(await lab.people(), "GET", "sys/audit");
+    assert.deepEqual(Object.keys(data as object).sort(), ["file/", "stdout/"]);
   });
 
   it("begins nothing beside data that is lost", async () => {

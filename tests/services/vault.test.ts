@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { listAt, mapAt, textAt } from "../../cli/lib/charts/kubernetes.ts";
 import { inOrder } from "../kits/in-order.ts";
 import { run, until } from "../kits/lab/command.ts";
 import { vault as vaultService } from "../../components/services/secrets/vault/definition.ts";
@@ -13,6 +14,7 @@ import { installMissing } from "./installed.ts";
 import { PodLab } from "../kits/pods/lab.ts";
 import type { Pod } from "../kits/pods/pod.ts";
 import { podProgramsMissing, requireAll } from "./programs.ts";
+import { renderedObject } from "./rendered.ts";
 import { VaultPods } from "./vault-pods.ts";
 
 const site = siteOf("site-a");
@@ -177,6 +179,37 @@ describe("Vault's cluster, by the real OpenBao, as Vault's chart starts it", fun
       async () => (await ask("GET", "kv/two", { pod: former })).status === 200,
     );
   });
+
+  // Up to three elections, of 15 s each.
+  const whenFull = process.env["ISTHMUS_FULL"] === "1" ? it : (): void => undefined;
+  whenFull(
+    "takes other settings one server at a time, as its StatefulSet rolls, and keeps all that it acknowledged meanwhile",
+    async () => {
+      const set = mapAt(renderedObject(site, "vault", { kind: "StatefulSet", name: "vault" }), "spec");
+      assert.equal(textAt(set, "updateStrategy", "type"), "RollingUpdate");
+      assert.ok("vault.hashicorp.com/config-checksum" in mapAt(set, "template", "metadata", "annotations"));
+      const [container] = listAt(set, "template", "spec", "containers");
+      const probe = mapAt(container, "readinessProbe", "exec")["command"] as string[];
+      server.configure((text) => `${text}\ndefault_lease_ttl = "100h"\n`);
+      const patiently = { timeoutMs: 60_000, everyMs: 250 };
+      for (const pod of pods.toReversed()) {
+        await pod.kill();
+        const other = pods.find((one) => one !== pod);
+        const write = () => ask("PUT", `kv/without-${pod.spec.name}`, { body: { value: "kept" }, pod: other });
+        await until("the other two take a write", async () => (await write()).status === 204, patiently);
+        await pod.start();
+        await until(`${pod.spec.name} is ready`, async () => (await pod.exec(probe)).code === 0, patiently);
+      }
+      for (const { spec } of pods)
+        await until(
+          `what was written without ${spec.name} is there`,
+          async () => (await ask("GET", `kv/without-${spec.name}`, { pod: pods[0] })).status === 200,
+          patiently,
+        );
+      const { data } = await ask("GET", "sys/config/state/sanitized", { pod: pods[0] });
+      assert.equal(mapAt({ data }, "data")["default_lease_ttl"], 100 * 3600);
+    },
+  );
 
   it("leaves a server sealed that a person seals on purpose, until it starts anew", async () => {
     const [, other] = pods;

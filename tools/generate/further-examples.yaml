@@ -170,7 +170,12 @@ services:
       preferred: { kubernetes.io/hostname: pc-2 }
       tolerations: [{ key: app-type, value: web, effect: NoSchedule }]
     values: { traefik: { logs: { general: { level: DEBUG } } } }
-  vault: { size: 10Gi, auditSize: 10Gi, memory: 512Mi }
+  vault:
+    size: 10Gi
+    auditSize: 10Gi
+    memory: 512Mi
+    login: { admins: [admins] }
+    pki: { domains: [devices.home.arpa] }
   nas-s3:
     service: external
     provides: objectStore

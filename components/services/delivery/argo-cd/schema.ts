@@ -3,11 +3,7 @@ import { z } from "zod";
 
 import { repository } from "./repository.ts";
 
-const groups = z.array(
-  z
-    .string()
-    .regex(/^[\w.@/-]+( [\w.@/-]+)*$/, "the name of a group, such as admins: letters, digits, spaces and . _ @ / -"),
-);
+const groups = z.array(shapes.loginGroup);
 
 /** Who logs in by the site's provider of logins, and what they may do. */
 const login = z.strictObject({

@@ -12,9 +12,7 @@ import {
 import { strangeSites } from "../other-sites.ts";
 import { historySchema } from "./history/schema.ts";
 
-const groups = z.array(
-  z.string().regex(/^[\w .@/-]+$/, "the name of a group, such as admins: letters, digits, spaces and . _ @ / -"),
-);
+const groups = z.array(shapes.loginGroup);
 
 /** Who logs in by the site's provider of logins, and what they may do. */
 const login = z.strictObject({

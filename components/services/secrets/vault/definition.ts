@@ -3,7 +3,6 @@ import {
   defineService,
   entryAddresses,
   entryClaim,
-  entryPort,
   entryUses,
   keptApart,
   servingCertificate,
@@ -13,14 +12,17 @@ import {
   type ServiceContext,
   type Workload,
 } from "@isthmus/core";
-import { vaultMembers, vaultNames } from "./names.ts";
+import { auditSteps } from "./audit.ts";
+import { addressOf, vaultMembers, vaultNames } from "./names.ts";
 import { pathSteps } from "./paths.ts";
+import { pkiSteps } from "./pki.ts";
 import { products } from "./product.ts";
 import { vaultSchema, type VaultArgs } from "./schema.ts";
 import { keeper } from "./keeper.ts";
 import { vaultRelease } from "./release.ts";
 import { loginAccounts, loginStep, vaultSetUp } from "./set-up.ts";
 import { snapshotBackup, snapshotObjects, snapshotPods } from "./snapshots.ts";
+import { signOnClaims, signOnSecret, signOnSteps, signOnUses } from "./sign-on.ts";
 import { checkVoters, votersBySite } from "./voters.ts";
 import { alerts } from "./alerts.ts";
 import { chartNotes } from "./chart-notes.ts";
@@ -52,6 +54,7 @@ export const vault = defineService<VaultArgs>({
       srv: { name: "_http._tcp", port: 8200 },
       from: below(from, "reach"),
     }),
+    ...signOnClaims({ instance, args, from }),
   ],
   provides: ["secrets"],
   check: checkVoters,
@@ -78,13 +81,16 @@ export const vault = defineService<VaultArgs>({
   alerts: () => alerts,
   chartNotes,
   charts: (context) => [vaultRelease(context)],
-  objects: (context) => [certificate(context), ...loginAccounts(context), ...snapshotObjects(context)],
+  objects: (context) => [
+    certificate(context),
+    ...loginAccounts(context),
+    ...signOnSecret(context),
+    ...snapshotObjects(context),
+  ],
   exports: ({ args, needs }) => ({ secretStore: { address: addressOf(args), ca: needs.get("certificates").ca } }),
   setUp: vaultSetUp,
   afterwards,
 });
-
-const addressOf = ({ hostName, reach }: VaultArgs): string => `https://${hostName}:${entryPort(reach, 8200)}`;
 
 function footprint(context: Context): Footprint {
   return {
@@ -121,6 +127,7 @@ function servers(context: Context): Workload {
       { capability: "certificates", to: ["start"] },
       // An address of its own is announced; assigning it anew is not needed.
       ...entryUses(args.reach).map((capability) => ({ capability, to: ["read"] }) as const),
+      ...signOnUses(args),
     ],
     // Standbys answer nothing by themselves: they pass everything on to the leader.
     reads: voters,
@@ -191,7 +198,7 @@ function unsealSteps(context: Context): string[] {
 
 function afterwards(context: Context): string[] {
   const { args, namespace } = context;
-  if (args.unseal === "cluster") return [loginStep(context)];
+  if (args.unseal === "cluster") return [loginStep(context), ...signOnSteps(args), ...pkiSteps(context)];
   const [first] = podsOf(context);
   if (first === undefined) return [];
   const own = inPod(context, first);
@@ -199,9 +206,7 @@ function afterwards(context: Context): string[] {
     `${own} operator init -key-shares=${keys.shares} -key-threshold=${keys.threshold}   # once; keep the keys and the root token away from this site`,
     ...unsealSteps(context),
     `${own} login   # with the root token`,
-    `${own} audit enable -path=file file file_path=/vault/audit/audit.log`,
-    // One that cannot write stops Vault, unless another can: https://developer.hashicorp.com/vault/docs/audit#blocked-audit-devices
-    `${own} audit enable -path=stdout file file_path=stdout   # so that a volume that cannot be written does not stop it`,
+    ...auditSteps(args, own),
     ...pathSteps(context, own),
     `${own} operator raft snapshot save /vault/data/before-change.snap   # before every upgrade; copy it off with kubectl cp`,
     `kubectl -n ${namespace} delete pod POD   # after a change of Vault's version or settings, which reaches no pod that runs: one by one, the leader last, each unsealed before the next`,

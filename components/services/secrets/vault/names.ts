@@ -1,4 +1,4 @@
-import type { ServiceContext, TlsServer } from "@isthmus/core";
+import { entryPort, type ServiceContext, type TlsServer } from "@isthmus/core";
 import type { VaultArgs } from "./schema.ts";
 import { votersBySite } from "./voters.ts";
 
@@ -14,8 +14,12 @@ export function vaultNames({ instance, args: { product } }: Pick<ServiceContext<
     keys: `${full}-unseal`,
     program: `${full}-program`,
     people: `${full}-people`,
+    signOn: `${full}-login`,
   };
 }
+
+/** The URL of API and UI. */
+export const addressOf = ({ hostName, reach }: VaultArgs): string => `https://${hostName}:${entryPort(reach, 8200)}`;
 
 /** Each server by its own name, which it tells to the others and joins them by. */
 export function vaultMembers(

@@ -10,6 +10,8 @@ interface Product {
   readonly name: VaultArgs["product"];
   /** The variable in which a server finds the name of its pod. */
   readonly podName: string;
+  /** Whether audit devices stand in the server's configuration. OpenBao refuses them by its API, and Vault knows no other way. */
+  readonly auditInConfiguration: boolean;
   /** Values of its chart that the other one lacks, or has another default for. */
   readonly values: { readonly server: object; readonly data: object; readonly audit: object; readonly ui: object };
 }
@@ -26,6 +28,7 @@ export const products: Readonly<Record<VaultArgs["product"], Product>> = {
     image: images.vault,
     name: "vault",
     podName: "VAULT_K8S_POD_NAME",
+    auditInConfiguration: false,
     values: {
       server: { image: { repository: vaultImage.name, tag: vaultImage.tag }, includeConfigAnnotation: true },
       data: {},
@@ -39,6 +42,7 @@ export const products: Readonly<Record<VaultArgs["product"], Product>> = {
     image: images.openbao,
     name: "openbao",
     podName: "BAO_K8S_POD_NAME",
+    auditInConfiguration: true,
     values: {
       server: {
         image: { registry: openbaoImage.registry, repository: openbaoImage.path, tag: openbaoImage.tag },

@@ -1,4 +1,5 @@
 import { entryService, fullName, without, type ReleasePlan, type ServiceContext } from "@isthmus/core";
+import { auditStanzas } from "./audit.ts";
 import { keeper, keeperContainer, keysVolume } from "./keeper.ts";
 import { vaultMembers, vaultNames } from "./names.ts";
 import { containerSecurity, podSecurity, tlsFolder } from "./pods.ts";
@@ -117,5 +118,5 @@ ${joins.join("\n")}
 }
 
 service_registration "kubernetes" {}
-`;
+${auditStanzas(context.args)}`;
 }

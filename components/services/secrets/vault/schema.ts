@@ -43,12 +43,37 @@ const fields = z.strictObject({
     .describe(
       "Snapshots that Vault takes of itself, in the site's backup store. Without a backup store, or with unseal: person, there are none.",
     ),
+  login: z
+    .strictObject({
+      admins: z.array(shapes.loginGroup).min(1).describe("Groups whose people administer it, for an hour at a time."),
+    })
+    .optional()
+    .describe(
+      "People log in with their account of the site, such as by Authentik: { admins: [admins] }. Nobody else gets in that way. Default: only people with kubectl log in.",
+    ),
+  pki: z
+    .strictObject({
+      domains: z
+        .array(shapes.hostName)
+        .min(1)
+        .describe("Domains for whose names it issues certificates, such as devices.home.arpa."),
+    })
+    .optional()
+    .describe(
+      "A certificate authority inside of Vault, for devices outside of the cluster such as a NAS: { domains: [devices.home.arpa] }. Its key never leaves Vault, and stays when this is removed. Default: none.",
+    ),
   reach: entryShape.describe(
     "Where API and UI are reached: { network: overlay, port: 30020 } for other sites, too, or { pool: private, address: 10.0.20.211 } (port 8200).",
   ),
   hostName: shapes.hostName.describe("The name of API and UI, such as vault.site-a.home.arpa."),
 });
 
-export const vaultSchema = withMovedKeys(fields, movedToReach);
+const setUpByProgram = fields.superRefine((args, context) => {
+  for (const key of ["login", "pki"] as const)
+    if (args.unseal === "person" && args[key] !== undefined)
+      context.addIssue({ code: "custom", path: [key], message: "nothing here: with unseal: person, you set it up" });
+});
+
+export const vaultSchema = withMovedKeys(setUpByProgram, movedToReach);
 
 export type VaultArgs = z.infer<typeof vaultSchema>;

@@ -2,14 +2,19 @@ import type { ObjectPlan, ServiceContext, SetUp } from "@isthmus/core";
 import { loadScript } from "@isthmus/remote/script";
 import { vaultMembers, vaultNames } from "./names.ts";
 import { pathAccesses, store } from "./paths.ts";
+import { pkiAccess, pkiParameters } from "./pki.ts";
 import { products } from "./product.ts";
 import type { VaultArgs } from "./schema.ts";
+import { signOnParameters, signOnReads } from "./sign-on.ts";
 import { snapshotAccess } from "./snapshots.ts";
 
 type Context = ServiceContext<VaultArgs>;
 
 const part = (name: string): URL => new URL(`scripts/${name}.sh`, import.meta.url);
-const script = loadScript(part("servers"), part("initialise"), part("open"), part("configure"), part("set-up"));
+const script = loadScript(
+  part("servers"),
+  ...["initialise", "open", "configure", "pki", "sign-on", "set-up"].map(part),
+);
 
 /** How long servers may take to start, to be opened and to elect a leader. */
 const waitSeconds = 300;
@@ -20,7 +25,7 @@ export function vaultSetUp(context: Context): SetUp | undefined {
   if (args.unseal === "person") return undefined;
   const { keys, program, people } = vaultNames(context);
   const other = args.product === "vault" ? "openbao" : "vault";
-  const accesses = [...pathAccesses(context), ...snapshotAccess(context)];
+  const accesses = [...pathAccesses(context), ...snapshotAccess(context), ...pkiAccess(context)];
   return {
     script: { ...script, name: "vault-set-up.sh" },
     parameters: {
@@ -35,8 +40,11 @@ export function vaultSetUp(context: Context): SetUp | undefined {
       STORE: store,
       POLICIES: accesses.flatMap(({ name, policy }) => [name, policy]),
       ROLES: accesses.flatMap(({ name, serviceAccount, namespace: of }) => [name, serviceAccount, of]),
+      ...pkiParameters(context),
+      ...signOnParameters(context),
       WAIT_SECONDS: waitSeconds,
     },
+    again: signOnReads(context),
   };
 }
 

@@ -21,6 +21,7 @@ describe("vault", () => {
   itFits(vault, {
     "three voters": () => contextWith(),
     "an address of its own": () => contextWith({ reach: { pool: "private", address: "10.0.20.211" } }),
+    "with a login and an authority": () => contextWith({ login: { admins: ["admins"] }, pki: { domains: ["a.lan"] } }),
     OpenBao: () => contextWith({ product: "openbao" }),
     "one voter, another name": () => contextOf(vault, { instance: "secrets", args: { ...place, voters: 1 } }),
   });
@@ -70,6 +71,22 @@ describe("vault", () => {
       vault.charts(contextOf(vault, { instance: "openbao", args: { ...place, product: "openbao" } }))[0]!.name,
       "openbao",
     );
+  });
+
+  it("takes no login and no authority where the program never gets in", () => {
+    for (const [key, value] of Object.entries({ login: { admins: ["admins"] }, pki: { domains: ["a.lan"] } })) {
+      const { error } = vault.schema.safeParse({ ...place, unseal: "person", [key]: value });
+      assert.deepEqual(
+        error?.issues.map(({ path }) => path),
+        [[key]],
+      );
+    }
+  });
+
+  it("is set up again when the secret of its login changes", () => {
+    assert.deepEqual(vault.setUp!(contextWith({ login: { admins: ["admins"] } }))!.again, [
+      { $secret: "photosClient" },
+    ]);
   });
 
   it("refuses 3+2 voters over two sites with the arithmetic, and says what does hold", () => {

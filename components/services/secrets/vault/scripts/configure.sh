@@ -32,7 +32,24 @@ role() {
   said inside write "auth/kubernetes/role/$1" "bound_service_account_names=$2" "bound_service_account_namespaces=$3" "policies=$4" "${@:5}"
 }
 
-# Once. An audit device that cannot write stops Vault, unless another one can: https://developer.hashicorp.com/vault/docs/audit#blocked-audit-devices
+# What the program may do. It is written in each run: a Vault from an earlier release has fewer of these paths.
+own_policy() {
+  said inside policy write "$ISTHMUS" - <<END
+path "sys/policies/acl" { capabilities = ["list"] }
+path "sys/policies/acl/$ISTHMUS*" { capabilities = ["create", "read", "update", "delete"] }
+path "auth/kubernetes/role/*" { capabilities = ["create", "read", "update", "delete"] }
+path "sys/auth" { capabilities = ["read"] }
+path "sys/auth/$OIDC_MOUNT" { capabilities = ["create", "update", "delete", "sudo"] }
+path "auth/$OIDC_MOUNT/*" { capabilities = ["create", "update"] }
+path "sys/mounts" { capabilities = ["read"] }
+path "sys/mounts/$PKI_MOUNT" { capabilities = ["create", "update"] }
+path "$PKI_MOUNT/issuer/root" { capabilities = ["read"] }
+path "$PKI_MOUNT/root/generate/internal" { capabilities = ["create", "update"] }
+path "$PKI_MOUNT/roles/server" { capabilities = ["create", "update"] }
+END
+}
+
+# Once. OpenBao has its audit devices from its configuration. An audit device that cannot write stops Vault, unless another one can: https://developer.hashicorp.com/vault/docs/audit#blocked-audit-devices
 begin_inside() {
   there_is audit file/ || said inside audit enable -path=file file file_path=/vault/audit/audit.log
   there_is audit stdout/ || said inside audit enable -path=stdout file file_path=stdout
@@ -42,11 +59,7 @@ begin_inside() {
   there_is auth kubernetes/ || said inside auth enable kubernetes
   inside read auth/kubernetes/config >/dev/null 2>&1 ||
     said inside write auth/kubernetes/config kubernetes_host=https://kubernetes.default.svc
-  said inside policy write "$ISTHMUS" - <<END
-path "sys/policies/acl" { capabilities = ["list"] }
-path "sys/policies/acl/$ISTHMUS*" { capabilities = ["create", "read", "update", "delete"] }
-path "auth/kubernetes/role/*" { capabilities = ["create", "read", "update", "delete"] }
-END
+  own_policy
   role "$ISTHMUS" "$PROGRAM_ACCOUNT" "$NAMESPACE" "$ISTHMUS" audience=vault ttl=10m
   # People's own from then on.
   said inside policy write administrator - <<END
@@ -130,7 +143,10 @@ configured() {
     retry 60 write_secret replace "keys=$KEYS" || fail "the Secret $KEYS_SECRET cannot be written" 'run the same command again'
   fi
   step "make what is declared in $INSTANCE"
+  own_policy
   declare_inside
+  declare_pki
+  declare_sign_on
 }
 
 refuse_login() {

@@ -40,7 +40,13 @@ put_aside() {
 
 refuse_others() {
   fail "${INITIALISED[*]} was initialised by somebody else, who has its keys" \
-    "either keep them: set \`unseal\` to \`person\`. Or hand them over, so that it opens by itself: k3s kubectl -n $NAMESPACE create secret generic $KEYS_SECRET --from-file=keys=FILE --from-file=token=OTHER, where FILE has as many keys as it takes, one a line, and OTHER a root token, which is revoked once it was used; then run the same command again"
+    "either keep them: set \`unseal\` to \`person\`. Or hand them over, so that it opens by itself: k3s kubectl -n $NAMESPACE create secret generic $KEYS_SECRET --from-file=keys=FILE --from-file=token=OTHER, where FILE has as many keys as it takes, one a line, and OTHER a root token, which is revoked once it was used; then run the same command again. If these are this site's own volumes and only the Secret was lost, leave out the token: the key is among those of \`pulumi stack output unsealKeys --show-secrets\`"
+}
+
+# Our own mark has no entries. Taken for it, a Secret that a person got wrong would have a single server's data put aside.
+refuse_empty_keys() {
+  [ -z "$HAS_DATA" ] || fail "the Secret $KEYS_SECRET of $NAMESPACE has entries, but no key in \`keys\`" \
+    "delete it, create it again with --from-file=keys=FILE, where FILE has one key a line, and run the same command again"
 }
 
 initialise() {
@@ -70,7 +76,7 @@ refuse_other_product() {
 
 initialised() {
   know_secret
-  [ -n "$KEYS" ] || refuse_other_product
+  [ -n "$KEYS" ] || { refuse_other_product && refuse_empty_keys; }
   for ((tries = 0; tries < 5; tries += 1)); do
     [ -z "$KEYS" ] || break
     wait_for_all

@@ -24,6 +24,6 @@ opened() {
   kube -n "$NAMESPACE" annotate pods "${SERVERS[@]}" --overwrite "isthmus/looked-at=$(date +%s)" >/dev/null 2>&1 || true
   retry "$WAIT_SECONDS" most_open ||
     fail "${CLOSED[*]} did not open: without a majority Vault answers nothing" \
-      "on a server: k3s kubectl -n $NAMESPACE logs ${CLOSED[0]} -c keeper says why; then run the same command again"
+      "on a server: k3s kubectl -n $NAMESPACE logs ${CLOSED[0]} -c keeper says why. If the key is refused, the Secret $KEYS_SECRET has that of another Vault: \`pulumi stack output unsealKeys --show-secrets\` has all that this site ever had. Then run the same command again"
   retry 30 all_open || say "${CLOSED[*]} did not open yet; the others are enough"
 }

@@ -2,13 +2,14 @@
 # shellcheck disable=SC2034,SC2154 # parts of a script are joined, and parameters come before: see ../set-up.ts
 # Vault's servers, and the Secret with their keys, as a k3s server sees them.
 
-# What the Secret holds: IS_MARKED if it is there, KEYS, and TOKEN as long as there is one.
+# What the Secret holds: IS_MARKED if it is there, HAS_DATA if it has any entry, KEYS, and TOKEN as long as there is one.
 read_secret() {
   local said path value
   said=$(kube -n "$NAMESPACE" get secret "$KEYS_SECRET" --ignore-not-found -o json 2>&1) || return 1
-  IS_MARKED='' KEYS='' TOKEN=''
+  IS_MARKED='' HAS_DATA='' KEYS='' TOKEN=''
   [ -n "$said" ] || return 0
   while IFS=$'\t' read -r path value; do
+    [[ $path != data.* ]] || HAS_DATA=yes
     case $path in
       kind) IS_MARKED=yes ;;
       data.keys) KEYS=$(base64 -d <<<"$value") ;;
