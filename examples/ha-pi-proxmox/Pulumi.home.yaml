@@ -150,9 +150,6 @@ config:
         snapshots: { every: 1d, keep: 30 }
         reach: { pool: private, address: 10.0.20.201 }
         hostName: vault.home.home.arpa
-        login: { admins: [admins] }
-        # Certificates for TrueNAS, Proxmox and the router.
-        pki: { domains: [devices.home.arpa] }
       monitoring:
         retention: 30d
         size: 50Gi
@@ -168,7 +165,11 @@ config:
         groups: { admins: { administers: true }, family: {} }
         users:
           ada: { name: Ada Lovelace, mail: ada@example.com, groups: [admins, family] }
-        access: { vault-login: [admins] }
+        applications:
+          vault:
+            redirectUris:
+              ["https://vault.home.home.arpa:8200/ui/vault/auth/oidc/oidc/callback", "http://localhost:8250/oidc/callback"]
+        access: { vault: [admins] }
         # Traefik asks here before applications without a login of their own.
         guards: { auth.example.com: {}, auth.home.home.arpa: { groups: [admins] } }
 

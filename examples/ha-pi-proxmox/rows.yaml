@@ -85,8 +85,8 @@ authentik:
   shows: >-
     let $told = sites.home.objects[?service=='authentik' && manifest.kind=='ConfigMap'].manifest.data."logins.yaml" in
     sites.home.services[?name=='authentik'].uses.postgres == ['cloudnative-pg'] &&
-    ($told | [?contains(@, 'client_id: "monitoring-grafana-login"') && contains(@, 'client_id: "argocd-login"') && contains(@, 'client_id: "vault-login"')])
-  from: [home: services.authentik, home: services.monitoring.grafana.login, home: services.argocd.login, home: services.vault.login]
+    ($told | [?contains(@, 'client_id: "monitoring-grafana-login"') && contains(@, 'client_id: "argocd-login"') && contains(@, 'client_id: "vault"')])
+  from: [home: services.authentik, home: services.monitoring.grafana.login, home: services.argocd.login]
   needs: [cnpg, traefik-private]
 vault:
   says: HashiCorp Vault

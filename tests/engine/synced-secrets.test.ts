@@ -1,5 +1,7 @@
 /** A Secret out of Vault for an application of an example: every link from the store to the pod, in a simulated cluster. */
 import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { getAt } from "@isthmus/core";
 
 import { fleetOrRefuse } from "../../plan/stack-files.ts";
@@ -13,6 +15,8 @@ describe("a Secret that an application has out of the site's store", function ()
   before(needsPulumi);
   before(async () => {
     home = new Homelab("examples/ha-pi-proxmox", "home");
+    const file = join(home.folder, "Pulumi.home.yaml");
+    writeFileSync(file, readFileSync(file, "utf8").replace(/^ +unseal: cluster$/m, "$&\n        login: { admins: [admins] }"));
     await home.init(secrets);
     made = must(await home.up()).done.map(({ urn }) => urn.split("::").at(-1) ?? "");
   });
@@ -74,7 +78,7 @@ describe("a Secret that an application has out of the site's store", function ()
   });
 
   it("stands beside Vault's own login, whose secret is the one that Authentik has for it", () => {
-    const { secret = "" } = home.entriesOf("vault", String(toldVault()?.["OIDC_SECRET"]));
+    const { secret = "" } = home.entriesOf("vault", "vault-login");
     assert.match(secret, /^\w{32,}$/);
     assert.ok(Object.values(home.entriesOf("authentik", "authentik-keys")).includes(secret));
   });
