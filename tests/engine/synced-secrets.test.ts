@@ -16,7 +16,10 @@ describe("a Secret that an application has out of the site's store", function ()
   before(async () => {
     home = new Homelab("examples/ha-pi-proxmox", "home");
     const file = join(home.folder, "Pulumi.home.yaml");
-    writeFileSync(file, readFileSync(file, "utf8").replace(/^ +unseal: cluster$/m, "$&\n        login: { admins: [admins] }"));
+    writeFileSync(
+      file,
+      readFileSync(file, "utf8").replace(/^ +unseal: cluster$/m, "$&\n        login: { admins: [admins] }"),
+    );
     await home.init(secrets);
     made = must(await home.up()).done.map(({ urn }) => urn.split("::").at(-1) ?? "");
   });

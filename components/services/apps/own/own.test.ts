@@ -42,6 +42,17 @@ const objectsWith = (args: object) =>
   new Map(renderService(own, contextWith(args)).objects.map(({ plan, manifest }) => [plan.id, { plan, manifest }]));
 
 describe("an application of one's own", () => {
+  it("marks pods with the passwords of the claims whose Secrets they name, and of no others", () => {
+    const reading = application.replace("volumes: [", "volumes: [{ name: keys, secret: { secretName: docs-files } }, ");
+    const claims = { files: { objectStore: { bucket: "docs" } }, database: { postgres: { database: "docs" } } };
+    const args = { manifests: "apps/paperless", claims };
+    const context = contextOf(own, { args, instance: "docs", files: { "apps/paperless/all.yaml": reading } });
+    const pods = own.objects(context).find(({ id }) => id === "deployment-paperless");
+    assert.deepEqual(Object.values(getAt(pods, "manifest.spec.template.metadata.annotations") ?? {}), [
+      { $generated: "minio-bucket-photos", part: "fingerprint" },
+    ]);
+  });
+
   it("asks for what its manifests say: 256 MiB and 500 MB in one pod, half a core and a tenth", () => {
     const [workload, ...others] = own.footprint(contextWith({})).workloads;
     assert.deepEqual(others, []);

@@ -71,7 +71,11 @@ const fields = z.strictObject({
 const setUpByProgram = fields.superRefine((args, context) => {
   for (const key of ["login", "pki"] as const)
     if (args.unseal === "person" && args[key] !== undefined)
-      context.addIssue({ code: "custom", path: [key], message: "nothing here: with unseal: person, you set it up" });
+      context.addIssue({
+        code: "custom",
+        path: [key],
+        message: "nothing (remove it): with unseal: person, you set that up by hand",
+      });
 });
 
 export const vaultSchema = withMovedKeys(setUpByProgram, movedToReach);
