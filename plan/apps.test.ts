@@ -27,7 +27,6 @@ const variable = (objects: Objects, app: string, name: string) =>
   (pod(objects, app, "containers.0.env") as { name: string; value?: string }[]).find((one) => one.name === name)?.value;
 
 describe("apps in a plan", function () {
-  this.timeout(30_000);
   let usual: Objects;
   before(() => (usual = planned()));
 

@@ -27,7 +27,6 @@ class Listener extends MockMonitor {
 }
 
 describe("a site of the default stacks", function () {
-  this.timeout(60_000);
   const listener = new Listener({
     newResource: ({ name, inputs }) => ({ id: `${name}-id`, state: inputs as object }),
     call: ({ token }) => {

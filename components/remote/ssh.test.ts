@@ -91,7 +91,6 @@ async function silentWire(to: number): Promise<{ port: number; cut: () => void; 
 }
 
 describe("a command over SSH", function () {
-  this.timeout(20_000);
   let right: Server;
   let wrong: Server;
 

@@ -163,7 +163,6 @@ async function seenAt(folder: string): Promise<readonly (readonly string[])[]> {
 }
 
 describe("when everything was off", function () {
-  this.timeout(60_000);
 
   it("the default stacks come back in the order and the time that preview says", async () => {
     const [first, second] = await seenAt(".");

@@ -14,7 +14,6 @@ const values: Readonly<Record<string, string>> = {
 const base64 = (text: string): string => Buffer.from(text).toString("base64");
 
 describe("a stack file that adopts a cluster and has a registry with a login", function () {
-  this.timeout(60_000);
   const inputs = new Map<string, Readonly<Record<string, unknown>>>();
 
   before(async () => {

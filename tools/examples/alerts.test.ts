@@ -33,7 +33,6 @@ const firing = (alert: string, at: string, count: number) => ({
 });
 
 describe("alerts of examples", function () {
-  this.timeout(60_000);
   for (const name of exampleNames) {
     const file = join(exampleFolder(name), "alerts.yaml");
     const expected = existsSync(file) ? alertsSchema.parse(parse(readFileSync(file, "utf8"))) : {};

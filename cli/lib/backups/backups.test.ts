@@ -10,7 +10,6 @@ import { readTime } from "./time.ts";
 const storedIn = (config: string, site: string) => storedAt(declaredSite({ config, site }));
 
 describe("what a site stores", function () {
-  this.timeout(60_000);
   const now = new Date("2026-12-02T12:00:00Z");
 
   it("includes claimed databases and what has no backup, and is judged by its RPO", () => {

@@ -62,7 +62,6 @@ describe("completion", () => {
 
   for (const shell of shells) {
     describe(shell, function () {
-      this.timeout(30_000);
       before(function () {
         if (spawnSync(shell, ["--version"]).error !== undefined) {
           console.log(`      ${shell} is not installed`);

@@ -7,7 +7,6 @@ import { changesBetween } from "./changes.ts";
 import { documentAfter } from "./testing.ts";
 
 describe("the document of npx isthmus diff --format json", function () {
-  this.timeout(60_000);
   const schema = JSON.parse(readFileSync("schemas/diff.json", "utf8")) as object;
   const accepts = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(schema);
 

@@ -13,7 +13,6 @@ describe("the document of npx isthmus preview --json", () => {
   let document: { sites: Record<string, { availability: { during: string }[]; resources: unknown[] }> };
 
   before(async function () {
-    this.timeout(60_000);
     const { stdout } = await run("node", ["cli/isthmus.js", "preview", "--json"], {
       maxBuffer: 2 ** 26,
     });

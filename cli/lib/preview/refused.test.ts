@@ -6,7 +6,6 @@ import { Ajv2020 } from "ajv/dist/2020.js";
 import { execa } from "execa";
 
 describe("npx isthmus preview --json on stack files that are not in order", function () {
-  this.timeout(60_000);
   const folder = mkdtempSync(join(tmpdir(), "isthmus-refused-"));
   after(() => {
     rmSync(folder, { recursive: true });

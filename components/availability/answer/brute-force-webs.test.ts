@@ -61,7 +61,6 @@ const webTopology = {
 };
 
 describe("what services use, against trying every set of services", function () {
-  this.timeout(60_000);
 
   it("agrees when a node is lost", () => {
     fc.assert(

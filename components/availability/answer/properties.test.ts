@@ -158,7 +158,6 @@ function largeFleet(count: number): { topology: Topology; services: PlacedServic
 
 describe("assessing a large fleet", () => {
   it("takes time in proportion to its nodes", function () {
-    this.timeout(60_000);
     const time = (count: number) => {
       const fleet = largeFleet(count);
       const runs = Array.from({ length: 3 }, () => {

@@ -91,7 +91,6 @@ class ScriptedStore {
 }
 
 describe("a probe of the object store, by the script itself", function () {
-  this.timeout(20_000);
   const store = new ScriptedStore();
   before(async () => {
     await store.start();

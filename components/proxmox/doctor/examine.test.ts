@@ -65,7 +65,6 @@ const callsOfProvider = [
 ];
 
 describe("what doctor asks Proxmox", function () {
-  this.timeout(60_000);
   const proxmox = new FakeProxmox();
   const plan = rackPlan();
   const found = (planned = plan) => examine(connectedTo(proxmox, planned));

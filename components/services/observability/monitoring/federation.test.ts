@@ -84,7 +84,6 @@ function ask(path: string, options: { user?: string; method?: string } = {}): Pr
 const start = (folder: string) => execa("nginx", ["-p", folder, "-c", join(folder, "nginx.conf")], { reject: false });
 
 describe("federation, by the real nginx", function () {
-  this.timeout(20_000);
   const folder = mkdtempSync(join(tmpdir(), "federation-"));
   let prometheus: Server;
   let nginx: ReturnType<typeof start> | undefined;

@@ -154,7 +154,6 @@ describe("harbor", () => {
   });
 
   it("is set up by a script that passes shellcheck as a whole, with the parameters that it is given", function () {
-    this.timeout(20_000);
     const { script, parameters } = harbor.setUp!(contextWith())!;
     assert.equal(checkedWhole(this, whole(withCommon(script), parameters, [])), "");
   });

@@ -155,7 +155,6 @@ describe("vault", () => {
   });
 
   it("rotates as it says: the oldest goes, eight are kept, and the process is told", function () {
-    this.timeout(20_000);
     const folder = mkdtempSync(join(tmpdir(), "isthmus-audit-"));
     try {
       const script = beside()
@@ -212,7 +211,6 @@ describe("vault", () => {
   });
 
   it("is set up by a script that passes shellcheck as a whole, with the parameters that it is given", function () {
-    this.timeout(20_000);
     const { script, parameters } = vault.setUp!(contextWith())!;
     assert.equal(checkedWhole(this, whole(withCommon(script), parameters, [])), "");
   });
