@@ -1,6 +1,6 @@
 export { ProxmoxApi } from "./client/api.ts";
 export type { Connected } from "./client/connected.ts";
-export { remoteVms, type RemoteVm } from "./client/vm.ts";
+export { guestOf, listGuests, remoteVms, type RemoteVm } from "./client/vm.ts";
 export { examine } from "./doctor/examine.ts";
 export { restoredVms } from "./doctor/guests.ts";
 export { comparePublishedChecksum } from "./doctor/image.ts";

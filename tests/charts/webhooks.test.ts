@@ -60,6 +60,7 @@ const admission: Readonly<
   "secrets-store-csi-driver": { version: "1.6.0", webhook: "none" },
   "sealed-secrets": { version: "2.18.5", webhook: "none" },
   reloader: { version: "2.2.16", webhook: "none" },
+  "litmus-core": { version: "3.29.0", webhook: "none" },
   tempo: { version: "2.2.4", webhook: "none" },
   "prometheus-smartctl-exporter": { version: "0.17.1", webhook: "none" },
   "traefik-crds": { version: "1.18.0", webhook: "none" },

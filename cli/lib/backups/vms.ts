@@ -1,8 +1,7 @@
 import { UserError, type Duration } from "@isthmus/core";
 import type { VmsPlan } from "@isthmus/proxmox";
+import { guestOf, listGuests, type Connected } from "@isthmus/proxmox/client";
 import { z } from "zod";
-import type { Connected } from "../proxmox/connect.ts";
-import { guestOf, listGuests } from "../proxmox/vm.ts";
 import type { Runs } from "./observed.ts";
 import type { Stored } from "./stored.ts";
 
