@@ -59,5 +59,5 @@ two-prometheus:
     line: 40
     path: services.cloudnative-pg
     value: members
-    problem: "1 of 2 members of cloudnative-pg's cluster-one do not fit at home: 44.8 GiB of 54 GiB memory, 5.44 of 27.4 cores and 47 of 424 pods are requested"
+    problem: "1 of 2 members of cloudnative-pg's cluster-one do not fit at home: 44.9 GiB of 54 GiB memory, 5.45 of 27.4 cores and 48 of 424 pods are requested"
     fix: "give the agents among `nodes` more memory or cores, add an agent, or ask for less: `services.cloudnative-pg.clusters.one.memory` or `cpu` or `instances`, or of what asks for the most: `services.monitoring.memory` or `replicas` (24.1 GiB), `services.traefik.replicas` (256 MiB)"

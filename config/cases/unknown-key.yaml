@@ -44,7 +44,7 @@ fleet-domian:
     path: domian
     value: '"domian"'
     problem: '"domian" is not known here'
-    fix: "did you mean `domain`? Known: domain, sites, overlay, names, chartMirror, state"
+    fix: "did you mean `domain`? Known: domain, sites, overlay, witness, names, chartMirror, state"
 
 inside-a-choice:
   base: two-sites
