@@ -8,7 +8,12 @@ export class Waits<T> {
 
   /** Notes what `one` waits for. */
   add(one: T, waitsFor: readonly T[]): void {
-    this.#before.set(one, new Set(waitsFor.flatMap((other) => [other, ...this.#allBefore(other)])));
+    this.#before.set(one, this.allOf(waitsFor));
+  }
+
+  /** These, and all that they wait for. */
+  allOf(some: readonly T[]): ReadonlySet<T> {
+    return new Set(some.flatMap((one) => [one, ...this.#allBefore(one)]));
   }
 
   /** `wanted`, each once, without those that another of them waits for anyway. */

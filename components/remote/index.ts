@@ -1,5 +1,6 @@
 export { AnyHostScript, type AnyHostScriptArgs } from "./any-host-script.ts";
 export type { Connection, Hop } from "./connection.ts";
+export { detached } from "./detached.ts";
 export { onMachine } from "./on-machine.ts";
 export { OnceScript } from "./once-script.ts";
 export * from "./pure.ts";

@@ -3,6 +3,7 @@ import { ServiceInstance } from "@isthmus/core/components";
 import { datedPaths, getAt, peerValuesNeeded, sitesNeeded, type ServerScript } from "@isthmus/core";
 import { ChartRelease, type ChartMirror } from "@isthmus/helm/components";
 import type { K3sCluster, Preparing } from "@isthmus/k3s/components";
+import { detached } from "@isthmus/remote";
 import type { Namespace } from "@pulumi/kubernetes/core/v1/namespace.js";
 import type { Provider } from "@pulumi/kubernetes/provider.js";
 import * as pulumi from "@pulumi/pulumi";
@@ -57,12 +58,21 @@ export function buildServices(args: ServicesArgs): BuiltServices {
 type Items = ReadonlyMap<string, pulumi.Resource>;
 
 /** Objects have their manifest's keys as outputs, such as `spec`. */
-function madeAt(object: pulumi.Resource | undefined, path: string): pulumi.Input<unknown> {
+function madeAt(object: pulumi.Resource | undefined, path: string): pulumi.Output<unknown> | undefined {
   const [first = "", ...below] = path.split(".");
   const part: unknown = object === undefined ? undefined : Reflect.get(object, first);
   if (part === undefined) return undefined;
   return (pulumi.output(part) as pulumi.Output<unknown>).apply((value) => getAt(value, below.join(".")));
 }
+
+/** For an item of the same service. An object that it waits for anyway needs no further edge (see {@link Waits}). */
+const madeBefore =
+  (made: Items, awaited: ReadonlySet<pulumi.Resource>): Values["made"] =>
+  ({ id }, at) => {
+    const object = made.get(`object/${id}`);
+    const value = madeAt(object, at);
+    return value !== undefined && object !== undefined && awaited.has(object) ? detached(value) : value;
+  };
 
 interface Around extends ServicesArgs {
   readonly components: ReadonlyMap<string, ServiceInstance>;
@@ -111,7 +121,6 @@ function buildItems(plan: ServicePlan, around: Around): Items {
   const parent = around.components.get(plan.instance);
   const made = new Map<string, pulumi.Resource>();
   const isWaitedFor = around.services.some(({ before }) => before.includes(plan.instance));
-  const values: Values = { ...around.values, made: ({ id }, at) => madeAt(made.get(`object/${id}`), at) };
   const items = inOrder(plan);
   const behind = queues(items);
   for (const item of items) {
@@ -144,6 +153,7 @@ function buildItems(plan: ServicePlan, around: Around): Items {
         made.set(item.id, prepared(item.plan.name, item.plan.prepare, { ...around, after, parent }));
       }
     } else {
+      const values = { ...around.values, made: madeBefore(made, around.waits.allOf(dependsOn)) };
       const manifest = manifestOf(item.plan, plan, { ...around, values });
       if (manifest === undefined) continue;
       const protect = item.plan.holdsData;
