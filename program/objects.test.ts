@@ -3,7 +3,6 @@ import * as pulumi from "@pulumi/pulumi";
 import { kubernetesObject } from "./objects.ts";
 
 describe("a Kubernetes Secret of ours", function () {
-
   it("has data, which can be taken out again, without whitespace around: Longhorn refuses a certificate's last newline in AWS_CERT", async () => {
     const inputs = new Map<string, Readonly<Record<string, unknown>>>();
     await pulumi.runtime.setMocks(

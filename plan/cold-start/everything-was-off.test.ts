@@ -163,7 +163,6 @@ async function seenAt(folder: string): Promise<readonly (readonly string[])[]> {
 }
 
 describe("when everything was off", function () {
-
   it("the default stacks come back in the order and the time that preview says", async () => {
     const [first, second] = await seenAt(".");
     assert.deepEqual(first, [

@@ -10,7 +10,6 @@ import { budgetOf, disksOf, fleetOf, isOutcome } from "./fleet.ts";
 const atOneSite = ["pod", "node", "host", "internet", "dns"];
 
 describe("a fleet that is read off a stack's components @slow", function () {
-
   for (const name of ["", "examples/ha-pi-proxmox", "examples/three-pi"]) {
     it(`is that of the plan: ${name || "the default stacks"}`, () => {
       const { sites, footprint } = fleetOrRefuse(join(import.meta.dirname, "../..", name));

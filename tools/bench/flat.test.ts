@@ -4,7 +4,6 @@ import { registerInProcess, recordInProcess } from "../../cli/lib/preview/in-pro
 import { registerFlat } from "./flat.ts";
 
 describe("the bare program of the benchmark", function () {
-
   it("registers what a preview of the default stacks does", async () => {
     const fleet = fleetOrRefuse(process.cwd());
     for (const site of fleet.sites) {

@@ -14,7 +14,6 @@ const rowsOf = (rows: object): Rows => rowsSchema.parse(rows);
 const problems = (rows: object) => unproven(rowsOf(rows), files).map((problem) => problem.split("\n")[0]);
 
 describe("the proof of an example's rows", function () {
-
   it("is given by a row that its lines carry, and by one that goes with what it needs", () => {
     const database = { says: "a database", shows: service("nas-db"), from: [{ home: "services.nas-db" }] };
     const paperless = { says: "documents", shows: service("paperless"), from: [{ home: "services.paperless" }] };

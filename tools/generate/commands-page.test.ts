@@ -65,7 +65,6 @@ Exit codes: 0, in order; 1, it was too long; 2, wrong usage; 3, something needed
 });
 
 describe("npm run generate", function () {
-
   it("refuses an option that it does not know, and generates nothing", async () => {
     const said = await new Promise<string>((resolve, reject) => {
       execFile(process.execPath, ["--import", "tsx", "tools/generate/generate.ts", "--chekc"], (error, _, stderr) => {

@@ -31,7 +31,6 @@ const judged = (before: PreviewedResource, after: PreviewedResource) =>
   judge(before, after, differences(before.inputs, after.inputs));
 
 describe("what a change does to a resource", function () {
-
   it("is to replace it where the simulated providers would, for every input of every resource of the default stacks", async () => {
     const { sites } = await documentAfter([]);
     const all = Object.values(sites).flatMap((site) => site.resources);

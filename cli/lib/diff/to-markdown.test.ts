@@ -23,7 +23,6 @@ const many = (count: number, line: string): Changes["texts"] =>
   }));
 
 describe("a comment", function () {
-
   it("is one that GitHub takes, whatever has changed: the ends of long sections are counted", () => {
     const dns = Array.from({ length: 3000 }, (_, index) => ({
       sites: ["site-a"],

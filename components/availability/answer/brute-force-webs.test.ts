@@ -61,7 +61,6 @@ const webTopology = {
 };
 
 describe("what services use, against trying every set of services", function () {
-
   it("agrees when a node is lost", () => {
     fc.assert(
       fc.property(webs, fc.nat(4), (web, dead) => {

@@ -6,7 +6,7 @@ import type { WitnessSettings } from "./schema.ts";
 export const witnessPort = 9099;
 
 /** A site that calls the witness, from one of these addresses. */
-export interface WatchedSite {
+interface WatchedSite {
   readonly name: string;
   readonly addresses: readonly string[];
 }

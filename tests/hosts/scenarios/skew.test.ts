@@ -1,19 +1,16 @@
 /** An agent that is off while the servers are upgraded, once and once more, comes back with the next `up`. */
 import assert from "node:assert/strict";
 
-import { k3sVersions } from "../../kits/k3s/k3s.ts";
 import { assertConverged, node, starts } from "../../kits/site/cluster-state.ts";
-import { requireScenarios } from "../../kits/site/requirements.ts";
 import { TestSite, versions } from "../../kits/site/test-site.ts";
+import { requireThreeVersions } from "./three-versions.ts";
 
 describe("an agent that was off for more than a minor version", function () {
   this.timeout(240_000);
   let site: TestSite;
 
   before(async function () {
-    requireScenarios(this);
-    const known = await k3sVersions([versions.first, versions.next, versions.skipping]);
-    if (known.length < 3) this.skip();
+    const known = await requireThreeVersions(this);
     site = await TestSite.create({ nodes: ["server-1", "agent-1", "agent-2"], k3s: known });
     await site.goesUp();
   });

@@ -2,11 +2,10 @@
 import assert from "node:assert/strict";
 import process from "node:process";
 
-import { k3sVersions } from "../../kits/k3s/k3s.ts";
 import { until } from "../../kits/lab/command.ts";
 import { assertConverged, node, starts } from "../../kits/site/cluster-state.ts";
-import { requireScenarios } from "../../kits/site/requirements.ts";
 import { TestSite, versions } from "../../kits/site/test-site.ts";
+import { requireThreeVersions } from "./three-versions.ts";
 
 const units = { "server-1": "k3s", "agent-1": "k3s-agent" };
 
@@ -17,9 +16,7 @@ const units = { "server-1": "k3s", "agent-1": "k3s-agent" };
     let site: TestSite;
 
     before(async function () {
-      requireScenarios(this);
-      const known = await k3sVersions([versions.first, versions.next, versions.skipping]);
-      if (known.length < 3) this.skip();
+      const known = await requireThreeVersions(this);
       site = await TestSite.create({ nodes: Object.keys(units), k3s: known });
       site.file = { ...site.file, upgradedBy: "controller" };
       await site.goesUp();

@@ -71,7 +71,6 @@ function asked(answers: readonly (readonly [status: number, text: string])[], se
 }
 
 describe("waiting for an admission webhook", function () {
-
   it("goes on while the API server has no kind, no address, no certificate or no webhook, and ends with its refusal", () => {
     const outcome = asked(
       [
