@@ -4,8 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { hashOf, markSecret } from "@isthmus/core";
 import { hashWithout, keptCharts, withChartObjects } from "./charts.ts";
+import { evaluate } from "./evaluate.ts";
 import { deployment, resource } from "./fixtures/resources.ts";
-import { releaseType, type Props } from "./resource.ts";
+import { clusterType, releaseType, type Props } from "./resource.ts";
 
 const values = { replicas: 2, peers: [{ address: "10.0.0.1" }, { address: "10.0.0.2" }] };
 const release = (props: Props = {}) =>
@@ -112,5 +113,38 @@ describe("the objects of a chart", () => {
       withChartObjects([release()], () => undefined),
       [release()],
     );
+  });
+});
+
+describe("the objects that k3s applies", () => {
+  const daemonSet = `apiVersion: apps/v1
+kind: DaemonSet
+metadata: { name: vip, namespace: kube-system }
+spec: { template: { spec: { hostNetwork: true, containers: [{ name: vip, image: "example.com/vip:latest" }] } } }
+`;
+  const manifests = ["# nothing\n", `apiVersion: v1\nkind: ServiceAccount\nmetadata: { name: vip }\n---\n${daemonSet}`];
+  const resources = (props: Props = {}) =>
+    withChartObjects([resource(clusterType, "home", { manifests, ...props })], () => undefined);
+  const failed = (rule: string, props: Props = {}) =>
+    evaluate(resources(props))
+      .failures.filter((one) => one.rule === rule)
+      .map(({ urn }) => urn);
+
+  it("stand beside their cluster", () => {
+    const types = resources().map(({ type }) => type);
+    assert.deepEqual(types, [clusterType, "kubernetes:core/v1:ServiceAccount", "kubernetes:apps/v1:DaemonSet"]);
+  });
+
+  it("are reported once, at their cluster", () => {
+    assert.deepEqual(failed("image-has-version"), [resources()[0]?.urn]);
+  });
+
+  it("have of their hosts only what the cluster states", () => {
+    const stating = (pods: string) => ({
+      privileges: { hostAccess: [{ pods, has: ["hostNetwork"], why: "it announces the address of the API by ARP" }] },
+    });
+    assert.equal(failed("no-host-namespaces").length, 1);
+    assert.equal(failed("no-host-namespaces", stating("another")).length, 1);
+    assert.deepEqual(failed("no-host-namespaces", stating("vip")), []);
   });
 });

@@ -1,7 +1,18 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { hashOf, revealedThroughout } from "@isthmus/core";
-import { isRecord, listAt, recordAt, releaseType, textAt, type PolicyResource, type Props } from "./resource.ts";
+import { parseAllDocuments } from "yaml";
+import {
+  clusterType,
+  isRecord,
+  listAt,
+  recordAt,
+  releaseType,
+  textAt,
+  textsAt,
+  type PolicyResource,
+  type Props,
+} from "./resource.ts";
 
 /** Finds the objects that a release's chart makes of its values, or `undefined` where nobody rendered it with them. */
 export type Charts = (release: PolicyResource) => readonly Props[] | undefined;
@@ -68,33 +79,35 @@ function filesOf(folder: string, release: string): readonly string[] {
 /** Of these kinds, objects that a chart makes are in no namespace. */
 const ofTheCluster = new Set(["ClusterRole", "ClusterRoleBinding", "ClusterIssuer", "PriorityClass"]);
 
-/** Resources with the objects that their charts make, as far as they are known. */
+/** Resources with the objects that their charts make, as far as they are known, and with those that k3s applies. */
 export const withChartObjects = (resources: readonly PolicyResource[], charts: Charts): readonly PolicyResource[] =>
-  resources.flatMap((resource) => {
-    const { objects, ...known } = chartObjects(resource, charts);
-    return [{ ...resource, ...known }, ...objects];
-  });
+  resources.flatMap((resource) => withObjects(resource, charts));
 
-/** The objects that a release's chart makes; of any other resource, none. */
-export function chartObjects(
-  resource: PolicyResource,
-  charts: Charts,
-): { readonly objectsSeen?: true; readonly objects: readonly PolicyResource[] } {
+/** A resource, and after it the objects that come with it and that the engine knows nothing of. */
+export function withObjects(resource: PolicyResource, charts: Charts): readonly PolicyResource[] {
+  if (resource.type === clusterType) {
+    // Without the texts, or a rule that reads YAML would report each object twice.
+    const { manifests, ...props } = resource.props;
+    const documents = textsAt(manifests).flatMap((text) => parseAllDocuments(text, { logLevel: "silent" }));
+    const objects = documents.map((document) => document.toJS() as unknown).filter(isRecord);
+    return [{ ...resource, props }, ...objects.map((object) => madeBy(resource, object))];
+  }
   const objects = resource.type === releaseType ? charts(resource) : undefined;
-  if (objects === undefined) return { objects: [] };
-  const made = objects.map((object): PolicyResource => {
-    const [apiVersion = "", kind = ""] = [textAt(object, "apiVersion"), textAt(object, "kind")];
-    const inNamespace = ofTheCluster.has(kind) ? {} : { namespace: textAt(resource.props, "namespace") };
-    const metadata: Props = { ...inNamespace, ...recordAt(object, "metadata") };
-    const name = textAt(metadata, "name") ?? "";
-    return {
-      type: `kubernetes:${apiVersion === "v1" ? "core/v1" : apiVersion}:${kind}`,
-      name,
-      urn: `${resource.urn}#${kind}/${textAt(metadata, "namespace") ?? ""}/${name}`,
-      parent: resource.urn,
-      madeBy: resource.urn,
-      props: { ...object, metadata },
-    };
-  });
-  return { objectsSeen: true, objects: made };
+  if (objects === undefined) return [resource];
+  return [{ ...resource, objectsSeen: true }, ...objects.map((object) => madeBy(resource, object))];
+}
+
+function madeBy(maker: PolicyResource, object: Props): PolicyResource {
+  const [apiVersion = "", kind = ""] = [textAt(object, "apiVersion"), textAt(object, "kind")];
+  const inNamespace = ofTheCluster.has(kind) ? {} : { namespace: textAt(maker.props, "namespace") };
+  const metadata: Props = { ...inNamespace, ...recordAt(object, "metadata") };
+  const name = textAt(metadata, "name") ?? "";
+  return {
+    type: `kubernetes:${apiVersion === "v1" ? "core/v1" : apiVersion}:${kind}`,
+    name,
+    urn: `${maker.urn}#${kind}/${textAt(metadata, "namespace") ?? ""}/${name}`,
+    parent: maker.urn,
+    madeBy: maker.urn,
+    props: { ...object, metadata },
+  };
 }

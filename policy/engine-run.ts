@@ -1,5 +1,5 @@
 import type { ResourceValidationArgs } from "@pulumi/policy";
-import { chartObjects, keptCharts, type Charts } from "./charts.ts";
+import { keptCharts, withObjects, type Charts } from "./charts.ts";
 import { toPlain } from "./engine-values.ts";
 import { answersTo, dayOf, type Answer } from "./evaluate.ts";
 import { exceptionsOf, faultOfException, withException, type Exception } from "./exceptions.ts";
@@ -47,8 +47,7 @@ export class EngineRun {
     this.#common = wholePack.settings.parse(settings);
     this.#charts ??= keptCharts(this.#common.charts ?? this.program);
     const resource = toResource(shown);
-    const { objects, ...known } = chartObjects(resource, this.#charts);
-    const resources = [{ ...resource, ...known }, ...objects];
+    const resources = withObjects(resource, this.#charts);
     for (const one of resources) this.#seen.set(one.urn, one);
     this.#whole.set(shown.urn, resources);
     if (resource.type === siteType) this.#ofSites.set(resource.urn, exceptionsOf(resource));

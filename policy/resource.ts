@@ -13,7 +13,7 @@ export interface PolicyResource {
   readonly urn: string;
   /** URN of its parent. */
   readonly parent?: string | undefined;
-  /** Of an object that a chart makes: the release that it comes with, which the engine knows in its place. */
+  /** Of an object that a chart makes or k3s applies: the release or cluster that it comes with, which the engine knows in its place. */
   readonly madeBy?: string | undefined;
   /** Of a release: the objects that its chart makes are among the resources. */
   readonly objectsSeen?: true | undefined;
@@ -30,6 +30,7 @@ export interface ResourceOptions {
 
 export const siteType = "isthmus:core:Site";
 export const serviceType = "isthmus:core:Service";
+export const clusterType = "isthmus:k3s:Cluster";
 export const releaseType = "kubernetes:helm.sh/v3:Release";
 
 export function isRecord(value: unknown): value is Props {

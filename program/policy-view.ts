@@ -1,5 +1,5 @@
 import { toldOfCluster } from "@isthmus/k3s";
-import { serviceType, siteType, type PolicyResource, type Props } from "../policy/resource.ts";
+import { clusterType, serviceType, siteType, type PolicyResource, type Props } from "../policy/resource.ts";
 import type { SitePlan } from "../plan/plans.ts";
 import { isRegistered, type ServicePlan } from "../plan/service-plans.ts";
 import { serviceArgs, siteArgs } from "./component-args.ts";
@@ -23,7 +23,7 @@ export function policyView(plan: SitePlan): readonly PolicyResource[] {
   const cluster = named(
     name,
     {
-      type: "isthmus:k3s:Cluster",
+      type: clusterType,
       name: `${name}-k3s`,
       props: { ...toldOfCluster(plan.cluster, plan.preparation.programs) },
     },

@@ -56,6 +56,7 @@ export {
   clusterIdentifier,
   planCluster,
   plannedNodes,
+  manifestTexts,
   toldOfCluster,
   type ClusterFacts,
   type ClusterPlan,

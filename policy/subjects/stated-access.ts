@@ -11,8 +11,9 @@ const accessOf = onceEach(({ spec }: Pod) => hostAccessOf(spec));
 export function unstatedAccess(pod: Pod, stack: Pick<StackView, "find">): readonly HostAccess[] {
   const has = accessOf(pod);
   if (has.length === 0) return has;
-  const service = serviceOf(pod.resource, stack);
-  const { name, props } = pod.resource;
+  const { name, props, madeBy = "" } = pod.resource;
+  // What k3s applies belongs to no service: its cluster states it.
+  const service = serviceOf(pod.resource, stack) ?? stack.find(madeBy);
   const names = [name, textAt(props, "metadata", "name"), ...workloadsOf(pod, service?.props)];
   const stated = recordsAt(service?.props, "privileges", "hostAccess")
     .filter((one) => faultOfReason(one["why"]) === undefined && names.includes(textAt(one, "pods") ?? ""))

@@ -1,15 +1,12 @@
-import { plannedNodes } from "@isthmus/k3s";
+import { manifestTexts } from "@isthmus/k3s";
 import type { SitePlan } from "../../../plan/plans.ts";
 import type { ObjectFacts, ServiceFacts } from "./facts.ts";
 import { objectsIn, type KubernetesObject } from "./kubernetes.ts";
 import type { PodFacts } from "./pods.ts";
 
 /** Objects that k3s applies from its folder of manifests. */
-export function manifestsOf(plan: SitePlan): readonly KubernetesObject[] {
-  const [server] = plannedNodes(plan.cluster).filter(({ node }) => node.role === "server");
-  const files = (server?.files ?? []).filter(({ path }) => path.includes("/server/manifests/"));
-  return files.flatMap(({ content }) => objectsIn(content));
-}
+export const manifestsOf = (plan: SitePlan): readonly KubernetesObject[] =>
+  manifestTexts(plan.cluster).flatMap(objectsIn);
 
 type SomePods = Pick<PodFacts, "name" | "namespace" | "labels" | "containers" | "controller">;
 

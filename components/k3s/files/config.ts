@@ -150,8 +150,11 @@ function storeAuthorityFiles({ s3 }: K3sSettings["snapshots"]): readonly HostFil
   return s3?.ca === undefined ? [] : [{ path: storeAuthority, mode: "0644", content: s3.ca, restarts: true }];
 }
 
+/** k3s applies the objects in these files. */
+export const manifestsFolder = `${data}/server/manifests`;
+
 function manifest(name: string, content: string): HostFile {
-  return { path: `${data}/server/manifests/isthmus-${name}.yaml`, mode: "0600", content, restarts: false };
+  return { path: `${manifestsFolder}/isthmus-${name}.yaml`, mode: "0600", content, restarts: false };
 }
 
 /** Sorted by key; what says nothing (empty lists, false) is left out. */

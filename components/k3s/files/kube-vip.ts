@@ -1,4 +1,4 @@
-import { familyOf, toYaml } from "@isthmus/core";
+import { familyOf, toYaml, type StatedHostAccess } from "@isthmus/core";
 import type { K3sSettings } from "../settings/schema.ts";
 
 type KubeVip = Extract<K3sSettings["api"], { kind: "kube-vip" }>;
@@ -19,6 +19,13 @@ export function kubeVipManifest(api: KubeVip): string {
     .map((object) => toYaml(object))
     .join("---\n");
 }
+
+/** What its pods have of their hosts. */
+export const kubeVipAccess: StatedHostAccess = {
+  pods: name,
+  has: ["hostNetwork", "capability NET_ADMIN", "capability NET_RAW", `hostPath ${hostFolder} read-only`],
+  why: "it adds the API's address to the interface that a file of the server names, and announces it by ARP",
+};
 
 function serviceAccount(): unknown {
   return { apiVersion: "v1", kind: "ServiceAccount", metadata };
@@ -119,6 +126,8 @@ function container(api: KubeVip): unknown {
     resources: { requests: { cpu: "20m", memory: "48Mi" }, limits: { memory: "128Mi" } },
     securityContext: {
       allowPrivilegeEscalation: false,
+      // The only file that v1.0.4 creates is iptables' lock, for options that are off here: pkg/vip/address.go.
+      readOnlyRootFilesystem: true,
       capabilities: { add: ["NET_ADMIN", "NET_RAW"], drop: ["ALL"] },
     },
   };

@@ -1,11 +1,12 @@
 import { createHash } from "node:crypto";
-import { urlHost } from "@isthmus/core";
+import { urlHost, type Privileges } from "@isthmus/core";
 import { checksumFindings } from "../settings/checksums.ts";
 import { kubeletFindings } from "../settings/kubelet-arguments.ts";
 import { cniFindings } from "./cni-findings.ts";
 import type { InstalledCni } from "../files/cni.ts";
 import type { ClusterFinding } from "../settings/finding.ts";
-import { cniFile, nodeFiles, type HostFile } from "../files/config.ts";
+import { cniFile, manifestsFolder, nodeFiles, type HostFile } from "../files/config.ts";
+import { kubeVipAccess } from "../files/kube-vip.ts";
 import { joinOrder, toldOf, type JoinOrder, type K3sNode } from "./node.ts";
 import type { K3sSettings } from "../settings/schema.ts";
 
@@ -67,14 +68,31 @@ export function plannedNodes({ order }: ClusterPlan): readonly NodePlan[] {
   return [...order.servers, ...order.lanes.flat()];
 }
 
+/** The files of objects that k3s applies, as YAML. All servers have the same. */
+export const manifestTexts = ({ order }: ClusterPlan): readonly string[] =>
+  (order.servers[0]?.files ?? [])
+    .filter(({ path }) => path.startsWith(`${manifestsFolder}/`))
+    .map(({ content }) => content);
+
+interface ToldOfCluster {
+  readonly name: string;
+  readonly nodes: readonly object[];
+  readonly settings: K3sSettings;
+  readonly manifests: readonly string[];
+  /** Of the pods in its manifests. */
+  readonly privileges: Privileges;
+}
+
 /** What a cluster's component says of it: plain data, so that policies see it in a plan, too. */
 export const toldOfCluster = (
   plan: ClusterPlan,
   programs: Readonly<Record<string, readonly string[]>> = {},
-): { readonly name: string; readonly nodes: readonly object[]; readonly settings: K3sSettings } => ({
+): ToldOfCluster => ({
   name: plan.name,
   nodes: plannedNodes(plan).map(({ node }) => ({ ...node, programs: programs[node.name] ?? [] })),
   settings: plan.settings,
+  manifests: manifestTexts(plan),
+  privileges: { hostAccess: plan.settings.api.kind === "kube-vip" ? [kubeVipAccess] : [] },
 });
 
 /** Name and networks are what cannot change without another cluster. */
