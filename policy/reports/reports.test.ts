@@ -6,6 +6,7 @@ import { Ajv } from "ajv";
 import { validateXML } from "xmllint-wasm";
 import { evaluate } from "../evaluate.ts";
 import { deployment, release, site, spoiled, stackWith } from "../fixtures/resources.ts";
+import { sarifSchema } from "../fixtures/sarif-schema.ts";
 import { etcdOnDistinctHosts } from "../rules/placement/etcd-on-distinct-hosts.ts";
 import { storedDataBackedUp } from "../rules/safety/stored-data-backed-up.ts";
 import { imageHasVersion } from "../rules/security/image-has-version.ts";
@@ -21,112 +22,6 @@ import { toText } from "./text.ts";
 const latest = spoiled(deployment, ["props", "spec", "template", "spec", "containers", 0, "image"], "nginx");
 const locate: Locate = (from) =>
   from === "Pulumi.site-a.yaml#/services/shop" ? { file: "Pulumi.site-a.yaml", line: 42 } : undefined;
-
-/** What SARIF 2.1.0 requires of what we write (sections 3.13, 3.14, 3.18, 3.19, 3.27, 3.28, 3.17, 3.29, 3.30, 3.33, 3.49). */
-const essence = {
-  type: "object",
-  required: ["version", "runs"],
-  properties: {
-    $schema: { type: "string", pattern: "^https://" },
-    version: { const: "2.1.0" },
-    runs: { type: "array", minItems: 1, items: { $ref: "#/$defs/run" } },
-  },
-  additionalProperties: false,
-  $defs: {
-    message: {
-      type: "object",
-      required: ["text"],
-      properties: { text: { type: "string", minLength: 1 } },
-      additionalProperties: false,
-    },
-    level: { enum: ["none", "note", "warning", "error"] },
-    run: {
-      type: "object",
-      required: ["tool", "results"],
-      properties: {
-        tool: {
-          type: "object",
-          required: ["driver"],
-          properties: { driver: { $ref: "#/$defs/driver" } },
-          additionalProperties: false,
-        },
-        automationDetails: { type: "object", properties: { id: { type: "string" } }, additionalProperties: false },
-        results: { type: "array", items: { $ref: "#/$defs/result" } },
-      },
-      additionalProperties: false,
-    },
-    driver: {
-      type: "object",
-      required: ["name", "rules"],
-      properties: {
-        name: { type: "string" },
-        rules: { type: "array", uniqueItems: true, items: { $ref: "#/$defs/rule" } },
-      },
-      additionalProperties: false,
-    },
-    rule: {
-      type: "object",
-      required: ["id", "shortDescription", "help"],
-      properties: {
-        id: { type: "string" },
-        shortDescription: { $ref: "#/$defs/message" },
-        help: { $ref: "#/$defs/message" },
-        helpUri: { type: "string", pattern: "^https://" },
-        defaultConfiguration: {
-          type: "object",
-          properties: { enabled: { type: "boolean" }, level: { $ref: "#/$defs/level" } },
-          additionalProperties: false,
-        },
-        properties: { type: "object" },
-      },
-      additionalProperties: false,
-    },
-    result: {
-      type: "object",
-      required: ["ruleId", "ruleIndex", "level", "message", "locations"],
-      properties: {
-        ruleId: { type: "string" },
-        ruleIndex: { type: "integer", minimum: 0 },
-        level: { $ref: "#/$defs/level" },
-        message: { $ref: "#/$defs/message" },
-        locations: { type: "array", items: { $ref: "#/$defs/location" } },
-        partialFingerprints: { type: "object", additionalProperties: { type: "string" } },
-      },
-      additionalProperties: false,
-    },
-    location: {
-      type: "object",
-      properties: {
-        physicalLocation: {
-          type: "object",
-          required: ["artifactLocation"],
-          properties: {
-            artifactLocation: {
-              type: "object",
-              required: ["uri"],
-              properties: { uri: { type: "string", pattern: "^[^/\\\\: ]" } },
-            },
-            region: {
-              type: "object",
-              required: ["startLine"],
-              properties: { startLine: { type: "integer", minimum: 1 } },
-            },
-          },
-          additionalProperties: false,
-        },
-        logicalLocations: {
-          type: "array",
-          items: {
-            type: "object",
-            properties: { fullyQualifiedName: { type: "string" }, kind: { type: "string" } },
-            additionalProperties: false,
-          },
-        },
-      },
-      additionalProperties: false,
-    },
-  },
-};
 
 /** The first result of a log with one run. */
 const resultOf = (log: ReturnType<typeof toSarif>) => log.runs[0]?.results?.[0];
@@ -169,7 +64,7 @@ describe("reports", () => {
 
   it("as SARIF keep to the standard, with file and line", () => {
     const log = toSarif(judged, locate);
-    const validate = new Ajv({ strict: true, allowUnionTypes: true }).compile(essence);
+    const validate = new Ajv({ strict: true, allowUnionTypes: true }).compile(sarifSchema);
     assert.ok(validate(log), JSON.stringify(validate.errors));
     const result = resultOf(log);
     assert.equal(log.runs[0]?.tool.driver.rules?.[result?.ruleIndex ?? -1]?.id, "image-has-version");
