@@ -41,3 +41,25 @@ public-traefik:
     value: traefik-public
     problem: traefik-public names no address, and metallb has pools to choose one from
     fix: set both `pool` and `address`
+
+beside-another-site:
+  base: replica-and-telemetry
+  edit:
+  - file: Pulumi.cabin.yaml
+    replace: 'disable: [traefik]'
+    with: 'disable: [traefik, servicelb]'
+  - file: Pulumi.cabin.yaml
+    replace: |2
+          services:
+    with: |2
+          pools: { private: 10.1.20.200-10.1.20.209 }
+          services:
+            metallb: {}
+  expected:
+  - rule: address-missing
+    file: Pulumi.cabin.yaml
+    line: 11
+    path: services.traefik.address
+    value: traefik
+    problem: traefik names no address, and metallb has pools to choose one from
+    fix: set both `pool` and `address`

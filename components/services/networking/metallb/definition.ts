@@ -37,10 +37,11 @@ export const metallb = defineService<MetallbArgs>({
   check,
   // https://metallb.io/usage/#requesting-specific-ips (the prefix metallb.universe.tf is deprecated since 0.14.9)
   grants: () => ({
-    loadBalancer: ({ ask: { address = "" } }) => ({
-      annotations: { "metallb.io/loadBalancerIPs": address },
-      addresses: [address],
-    }),
+    loadBalancer: ({ ask: { address } }) =>
+      // A claim without an address is refused, but the plan is made to its end first.
+      address === undefined
+        ? { annotations: {}, addresses: [] }
+        : { annotations: { "metallb.io/loadBalancerIPs": address }, addresses: [address] },
   }),
   footprint,
   privileges: ({ instance, namespace }) => ({ permissions: permissions(instance, namespace), hostAccess }),
