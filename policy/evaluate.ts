@@ -1,10 +1,11 @@
 import type { RuleId, Severity, SourcePath } from "@isthmus/core";
 import { exceptionsOf, faultOfException, withException, type Exception } from "./exceptions.ts";
 import { releaseType, siteType, subject, type PolicyResource } from "./resource.ts";
-import { notSeen, pass, urlOf, type Enforcement, type Outcome, type Rule } from "./rule.ts";
+import { notSeen, pass, unknown, urlOf, type Enforcement, type Outcome, type Rule } from "./rule.ts";
 import { exceptionsInOrder } from "./rules/safety/exceptions-in-order.ts";
 import { setUp, type PackSetup, type RuleSetup, type SetupOptions } from "./setup.ts";
 import { groupBy, sourceOf, viewOf, type StackView } from "./stack-view.ts";
+import { unknownPart } from "./unknown-parts.ts";
 
 /** How many results of each kind a rule gave. */
 export interface Counts {
@@ -99,6 +100,8 @@ function outcomesOf(
   }
   if (!rule.applies(resource)) return [];
   const found = rule.check(resource, { settings, stack });
+  const open = rule.searches && unknownPart(resource, rule.searches);
+  if (open !== undefined && !found.some(({ kind }) => kind === "fail" || kind === "unknown")) return [unknown(open)];
   return found.length === 0 ? [pass] : found;
 }
 

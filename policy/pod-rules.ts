@@ -1,6 +1,6 @@
 import { isUnknown, onceEach } from "@isthmus/core";
 import { imagesIn } from "./subjects/images.ts";
-import { mayRunPods, podsIn, type Container, type Pod } from "./subjects/pods.ts";
+import { containerLists, mayRunPods, podsIn, type Container, type Pod } from "./subjects/pods.ts";
 import type { PolicyResource } from "./resource.ts";
 import {
   defineRule,
@@ -54,10 +54,16 @@ function ruleOf<Settings>(
     applies: mayRunPods,
     check: (resource, context) => {
       const pods = podsIn(resource);
-      return pods.length === 0 ? [withoutPods(resource)] : pods.flatMap((pod) => check(pod, context));
+      return pods.length === 0
+        ? [withoutPods(resource)]
+        : pods.flatMap((pod) => [...check(pod, context), ...unknownContainers(pod)]);
     },
   });
 }
+
+/** Containers, or lists of them, that are not known yet beside those that are. */
+const unknownContainers = ({ spec, at }: Pod): readonly Outcome[] =>
+  containerLists.filter((list) => [spec[list]].flat().some(isUnknown)).map((list) => unknown(`${at}.${list}`));
 
 /** Why an object has no pods to look at: they are not known yet, an operator makes them, or it runs none. */
 const withoutPods = onceEach(({ props: { spec } }: PolicyResource): Outcome => {

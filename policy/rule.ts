@@ -2,6 +2,7 @@ import { ruleTable, type Rule as RuleOfFindings, type RuleFacts, type SourcePath
 import { z } from "zod";
 import type { PolicyResource } from "./resource.ts";
 import type { StackView } from "./stack-view.ts";
+import type { Searched } from "./unknown-parts.ts";
 
 export type Enforcement = "advisory" | "mandatory";
 
@@ -47,6 +48,8 @@ interface Judgement<Settings> {
    * answer is that they are not seen. Default: it reads a release's values by itself, or has nothing to say of releases.
    */
   readonly objectsOnly?: true | undefined;
+  /** Where it searches. If it finds nothing wrong while a part there is not known yet, the answer is `unknown`. */
+  readonly searches?: Searched | undefined;
   applies(resource: PolicyResource): boolean;
   /** What it finds in a resource that it applies to. Nothing: it passes. */
   check(resource: PolicyResource, context: RuleContext<Settings>): readonly Outcome[];

@@ -80,6 +80,14 @@ describe("rules", () => {
         const kinds = outcomesFor(rule, changed(good, open)).map(({ kind }) => kind);
         assert.ok(kinds.includes("unknown"), kinds.join());
       });
+
+      it(`${rule.id} does not let ${JSON.stringify(set)} through while a part around it is unknown`, () => {
+        const spoilt = changed(good, set);
+        const unnoticed = Object.keys(set)
+          .flatMap(partsAround)
+          .filter((part) => !outcomesFor(rule, changed(spoilt, { [part]: unknownMark })).some(isNoPass));
+        assert.deepEqual(unnoticed, []);
+      });
     }
   }
 
@@ -149,6 +157,12 @@ describe("rules", () => {
     assert.ok(outcomes.includes("unknown"));
   });
 });
+
+/** `/0/spec/tls/0` is in `/0/spec` and `/0/spec/tls`. Options are always known. */
+const partsAround = (pointer: string): readonly string[] =>
+  pointer.includes("$options") ? [] : [...pointer.matchAll(/\//g)].slice(2).map(({ index }) => pointer.slice(0, index));
+
+const isNoPass = ({ kind }: Outcome): boolean => ["fail", "unknown", "not-seen"].includes(kind);
 
 /** Others are about what is around pods, too: which kind of object has them matters there. */
 const isOfPods = ({ objectsOnly, scope }: Rule): boolean => objectsOnly === true && scope === "resource";

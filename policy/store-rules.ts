@@ -74,6 +74,7 @@ function ofService(resource: PolicyResource): Found {
   if (isUnknown(footprint) || isUnknown(workloads)) return [unknown("footprint.workloads")];
   const instance = textAt(resource.props, "instance") ?? resource.name;
   return listAt(workloads).flatMap((workload): Found => {
+    if (isUnknown(workload)) return [unknown(`a workload of ${instance}`)];
     const name = `${instance}/${textAt(workload, "name") ?? "?"}`;
     const also = revealed(isRecord(workload) ? workload["storesAlso"] : undefined);
     if (isUnknown(also)) return [unknown(`what ${name} stores`)];

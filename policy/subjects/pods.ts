@@ -78,6 +78,9 @@ function podsBelow({ value, keys, above }: Place, resource: PolicyResource): rea
   );
 }
 
+/** Where a pod's specification has containers. */
+export const containerLists = ["initContainers", "containers", "ephemeralContainers"] as const;
+
 function podOf({ value: spec, keys, above }: Place & { readonly value: Props }, resource: PolicyResource): Pod {
   const what = subject(resource);
   const at = pathText("", keys).slice(1);
@@ -92,7 +95,7 @@ function podOf({ value: spec, keys, above }: Place & { readonly value: Props }, 
     containers,
     resource,
   };
-  for (const list of ["initContainers", "containers", "ephemeralContainers"]) {
+  for (const list of containerLists) {
     recordsAt(spec, list).forEach((container, index) => {
       const part = `container ${textAt(container, "name") ?? index}`;
       const place = `${at}.${list}[${index}]`;

@@ -5,12 +5,14 @@ import {
   recordsAt,
   serviceType,
   siteType,
+  subject,
   textAt,
   textsAt,
   type PolicyResource,
   type Props,
 } from "../resource.ts";
 import { serviceOf, type StackView } from "../stack-view.ts";
+import { unknownPart } from "../unknown-parts.ts";
 import { hostAccessOf } from "./host-access.ts";
 import { allPods, podsIn, type Pod } from "./pods.ts";
 
@@ -22,12 +24,23 @@ export function publicNodes(stack: StackView): {
   const nodes = stack.ofType(siteType).flatMap(({ props }) => recordsAt(props, "topology", "nodes"));
   const named = (isMeant: (address: string) => boolean): readonly string[] =>
     nodes.filter((node) => isMeant(textAt(node, "address") ?? "")).map((node) => textAt(node, "name") ?? "?");
-  return { known: named(isPublicAddress), unknown: named(isUnknown) };
+  const hidden = stack.ofType(siteType).filter((site) => unknownPart(site, ["topology.nodes.*"]) !== undefined);
+  return {
+    known: named(isPublicAddress),
+    unknown: [...named(isUnknown), ...hidden.map(({ name }) => `the nodes of ${name}`)],
+  };
 }
 
 /** Where routers send what comes from the internet: the addresses of the public ingress. */
 export const forwardedAddresses = (stack: StackView): readonly string[] =>
   stack.ofType(serviceType).flatMap(({ props }) => textsAt(props, "offers", "ingress/public", "addresses"));
+
+/** Where those addresses would stand, as far as they are not known yet. */
+export const unknownIngresses = (stack: StackView): readonly string[] =>
+  stack.ofType(serviceType).flatMap((service) => {
+    const part = unknownPart(service, ["offers.ingress/public.addresses.*"]);
+    return part === undefined ? [] : [`${part} of ${service.name}`];
+  });
 
 export const isPublicAddress = (text: string): boolean => familyOf(text) !== undefined && !isPrivateAddress(text);
 
@@ -53,6 +66,20 @@ export function podsBehind(service: PolicyResource, stack: StackView): readonly 
         selector.every(([key, value]) => labels[key] === value),
     );
 }
+
+/** The first part that is not known yet of an object in a Service's namespace, if it may hide pods or how they are spoken to. */
+export const unknownPodsBeside = (service: PolicyResource, stack: StackView): string | undefined =>
+  stack.once(unknownPods).find(({ namespace }) => namespace === namespaceOf(service))?.part;
+
+const ofPods = ["args", "ports.*", "readinessProbe.httpGet", "livenessProbe.httpGet", "startupProbe.httpGet"].map(
+  (key) => `spec.template.spec.containers.*.${key}`,
+);
+
+const unknownPods = (stack: StackView) =>
+  ["Deployment", "StatefulSet", "DaemonSet"].flatMap(stack.ofKind).flatMap((object) => {
+    const part = unknownPart(object, ofPods);
+    return part === undefined ? [] : [{ namespace: namespaceOf(object), part: `${subject(object)}: ${part}` }];
+  });
 
 /** Ports that a Service or the pods of an object have on every node. */
 export function portsOnNodes(object: PolicyResource): readonly string[] {

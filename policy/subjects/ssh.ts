@@ -1,4 +1,4 @@
-import { isUnknown } from "@isthmus/core";
+import { isUnknown, revealed } from "@isthmus/core";
 import { isRecord, recordAt, type PolicyResource, type Props } from "../resource.ts";
 import { inputsOf } from "./inputs.ts";
 
@@ -13,10 +13,9 @@ export interface Login {
 /** The machines that a resource connects to, in the forms of `@pulumi/command`, of Proxmox' providers, and of hosts that are there already. */
 export function loginsOf(resource: PolicyResource): readonly Login[] {
   const inputs = inputsOf(resource);
-  const connection = recordAt(inputs, "connection");
   const places = {
-    connection,
-    "connection.proxy": connection["proxy"],
+    connection: revealed(inputs["connection"]),
+    "connection.proxy": recordAt(inputs, "connection")["proxy"],
     ssh: inputs["ssh"],
     ...(resource.type === "isthmus:hosts:Machine" ? { plan: inputs["plan"] } : {}),
   };

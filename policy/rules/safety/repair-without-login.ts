@@ -2,6 +2,7 @@ import { isUnknown, revealed, unique } from "@isthmus/core";
 import { recordsAt, serviceType, subject, textAt, textsAt, type PolicyResource } from "../../resource.ts";
 import { defineRule, fail, unknown, type Outcome } from "../../rule.ts";
 import { serviceOf, type StackView } from "../../stack-view.ts";
+import { unknownPart } from "../../unknown-parts.ts";
 import { nodesOf, placeOf, type Node } from "../../walk.ts";
 
 /** Settings that take the way in away that needs no login provider, and their value when they leave it. */
@@ -21,7 +22,10 @@ export const repairWithoutLogin = defineRule({
   fix: "Leave the tool's own administrator enabled, with a password that is kept where the cluster is not needed; `kubectl` with a server's k3s.yaml gets in, too.",
   docs: "https://argo-cd.readthedocs.io/en/stable/operator-manual/user-management/",
   scope: "stack",
-  applies: (resource) => resource.type.startsWith("kubernetes:") && settingsIn(resource).length > 0,
+  searches: "anywhere",
+  applies: (resource) =>
+    resource.type.startsWith("kubernetes:") &&
+    (settingsIn(resource).length > 0 || unknownPart(resource, "anywhere") !== undefined),
   check: (resource, { stack }) =>
     settingsIn(resource).flatMap(({ node, open, way }): readonly Outcome[] => {
       const at = placeOf(node);

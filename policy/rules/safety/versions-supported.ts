@@ -16,6 +16,7 @@ export const versionsSupported = defineRule({
   docs: "https://endoflife.date/",
   scope: "resource",
   objectsOnly: true,
+  searches: "anywhere",
   applies: (resource) => kubernetesKind(resource) !== undefined || versionBrought(resource) !== undefined,
   check: (resource, { stack }) => {
     const today = stack.once(day);

@@ -11,6 +11,7 @@ export const apiTokenLimited = defineRule({
   fix: "Proxmox: make a user of its own with a role that has the privileges that are needed, and set `proxmox.api.token` to a token of it. Cloudflare: make an API token for the zone, and name it in `apiTokenSecretRef`.",
   docs: "https://pve.proxmox.com/wiki/User_Management#_privileges",
   scope: "resource",
+  searches: ["spec.acme.solvers.*.dns01"],
   applies: mayEnterElsewhere,
   check: (resource) => {
     const found = entriesOf(resource).map(({ at, value, is }): Outcome => {

@@ -11,6 +11,7 @@ export const certificatesVerified = defineRule({
   fix: "Remove the switch (`insecureSkipVerify`, `skipTlsVerify`) from the manifest or from `services.NAME.values`, and give the client the CA that signed the other side's certificate: whoever stands between the two can otherwise read and change everything.",
   docs: "https://developer.hashicorp.com/vault/docs/concepts/production-hardening",
   scope: "stack",
+  searches: "anywhere",
   applies: () => true,
   check: (resource, { stack }) => {
     const found = verificationsOf(resource, stack).map(({ at, is }): Outcome => {

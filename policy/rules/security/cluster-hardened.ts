@@ -12,6 +12,7 @@ export const clusterHardened = defineRule({
   fix: "Take the key out of `kubernetes.hardening` in the stack file: its defaults are k3s' hardening guide. A namespace that needs more has a label of its own.",
   docs: "https://docs.k3s.io/security/hardening-guide",
   scope: "resource",
+  searches: ["settings.hardening"],
   applies: ({ type }) => type === "isthmus:k3s:Cluster",
   check: (resource, { stack }) => {
     const hardening = recordAt(resource.props, "settings", "hardening");

@@ -10,6 +10,7 @@ export const connectionOverTls = defineRule({
   fix: "Write `https://` in the manifest, in `services.NAME.values` or in the program, and give the client the CA of the other side: with `http://`, keys and data pass every machine between the two as plain text. Names inside the cluster, such as `http://loki.loki.svc`, are let through.",
   docs: "https://developer.hashicorp.com/vault/docs/concepts/production-hardening",
   scope: "stack",
+  searches: "anywhere",
   applies: () => true,
   check: (resource, { stack }) => {
     const found = peersOf(resource, stack).map(({ at, open, unknown: isOpen }): Outcome => {

@@ -1,7 +1,7 @@
 import { kubernetesKind, recordAt, recordsAt, subject } from "../../resource.ts";
 import { defineRule, fail, notApplicable, notSeen, pass, unknown, type Outcome } from "../../rule.ts";
 import { spokenAt } from "../../subjects/protocols.ts";
-import { podsBehind } from "../../subjects/reach.ts";
+import { podsBehind, unknownPodsBeside } from "../../subjects/reach.ts";
 import { firstUnknown } from "../../walk.ts";
 
 export const exposedPortOverTls = defineRule({
@@ -21,9 +21,11 @@ export const exposedPortOverTls = defineRule({
     if (!["LoadBalancer", "NodePort"].includes(String(spec["type"])))
       return [notApplicable("only the cluster reaches it")];
     const pods = podsBehind(resource, stack);
+    const hidden = unknownPodsBeside(resource, stack);
     return recordsAt(spec, "ports").map((port): Outcome => {
       const spoken = spokenAt(port, pods);
       const at = `port ${Number(port["port"])}`;
+      if (spoken !== "http" && hidden !== undefined) return unknown(hidden);
       if (spoken === "not said") return notSeen(`nobody says what is spoken at ${at} of ${subject(resource)}`);
       if (spoken === "unknown") return unknown(`what is spoken at ${at} of ${subject(resource)}`);
       if (spoken !== "http") return pass;

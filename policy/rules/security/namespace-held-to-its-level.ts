@@ -23,6 +23,7 @@ export const namespaceHeldToItsLevel = defineRule({
   fix: "Set the label `pod-security.kubernetes.io/enforce` to the level that the finding names: whoever may create pods in a namespace that is `privileged` has its nodes.",
   docs: "https://kubernetes.io/docs/concepts/security/pod-security-admission/#pod-security-admission-labels-for-namespaces",
   scope: "stack",
+  searches: ["metadata.labels"],
   applies: (resource) => kubernetesKind(resource) === "Namespace",
   check: (resource, { stack }) => {
     const level = textAt(resource.props, "metadata", "labels", label);

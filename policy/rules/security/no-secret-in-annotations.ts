@@ -2,6 +2,7 @@ import { kubernetesKind, subject } from "../../resource.ts";
 import { defineRule } from "../../rule.ts";
 import { podsIn } from "../../subjects/pods.ts";
 import { asGiven, refuseSecrets } from "../../subjects/secrets.ts";
+import { podAnnotations } from "../../unknown-parts.ts";
 
 export const noSecretInAnnotations = defineRule({
   id: "no-secret-in-annotations",
@@ -12,6 +13,7 @@ export const noSecretInAnnotations = defineRule({
   docs: "https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/",
   scope: "resource",
   objectsOnly: true,
+  searches: podAnnotations,
   applies: (resource) => kubernetesKind(resource) !== undefined,
   check: (resource) =>
     ["metadata", ...podsIn(resource).map(({ at }) => at.replace(/spec$/, "metadata"))].flatMap((metadata) =>

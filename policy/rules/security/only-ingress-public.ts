@@ -10,6 +10,7 @@ import {
   podsBehind,
   portsOnNodes,
   publicNodes,
+  unknownIngresses,
 } from "../../subjects/reach.ts";
 import { firstUnknown } from "../../walk.ts";
 
@@ -40,7 +41,7 @@ function atAddresses(service: PolicyResource, stack: StackView): readonly Outcom
   const forwarded = stack.once(forwardedAddresses);
   return addressesOf(service).flatMap((address): Outcome[] => {
     const isOpen = isPublicAddress(address);
-    if (!isOpen && !forwarded.includes(address)) return [];
+    if (!isOpen && !forwarded.includes(address)) return stack.once(unknownIngresses).map(unknown);
     const way = isOpen ? "" : ", where the router sends what comes for the ingress";
     const fix = `Set another address than ${address}, or \`type: ClusterIP\`.`;
     return [fail(`${subject(service)} answers the internet at ${address}${way}`, fix, { part: address })];

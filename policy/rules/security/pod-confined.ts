@@ -6,6 +6,7 @@ import { looseningIn } from "../../subjects/pod-security.ts";
 import type { Container, Pod } from "../../subjects/pods.ts";
 import { ownSetting } from "../../subjects/security-context.ts";
 import { firstUnknown } from "../../walk.ts";
+import { podAnnotations } from "../../unknown-parts.ts";
 
 /** The way before `appArmorProfile`, which still counts. */
 const appArmor = "container.apparmor.security.beta.kubernetes.io/";
@@ -18,6 +19,7 @@ export const podConfined = podRule({
   enforcement: "mandatory",
   fix: "Take the setting out: the default profile of `seccompProfile` and `appArmorProfile` lets nearly every program work, and a `Localhost` profile of your own the others.",
   docs: "https://kubernetes.io/docs/concepts/security/pod-security-standards/#baseline",
+  searches: podAnnotations,
   reads: ["securityContext"],
   check: (pod) => [...judged(pod), ...pod.containers.flatMap(judged), ...byAnnotation(pod)],
 });

@@ -9,6 +9,7 @@ export const routeOverTls = routeRule({
   enforcement: "mandatory",
   fix: "Claim the route in `services.NAME.claims`, and it gets a certificate. Without stack files, give it `tls` with the Secret of its certificate, or let its entry point send all requests on to HTTPS: at home, too, there are televisions, guests and light bulbs that can read along.",
   docs: "https://doc.traefik.io/traefik/reference/routing-configuration/kubernetes/crd/http/ingressroute/",
+  searches: ["spec.tls.*.hosts"],
   check: (route, { stack }) => {
     if (encryptionOf(route, stack) !== "none") return [];
     if (route.isBare) return [notApplicable("what is spoken there is between its two ends")];

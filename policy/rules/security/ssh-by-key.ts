@@ -12,6 +12,7 @@ export const sshByKey = defineRule({
   fix: "Set `ssh.privateKey`, or in a program of your own `privateKey` in place of `password`, and leave `ssh_pwauth` out of cloud-init: passwords are tried all day long wherever port 22 answers.",
   docs: "https://cloudinit.readthedocs.io/en/latest/reference/modules.html#set-passwords",
   scope: "resource",
+  searches: ["sourceRaw"],
   applies: ({ type }) => !/^(kubernetes|isthmus:core):/.test(type),
   check: (resource) => {
     const { name } = resource;
