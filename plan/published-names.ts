@@ -1,9 +1,8 @@
 import { claimsOf, familyOf, hostsOfRoute, isInZone, unique, type PublishedZones } from "@isthmus/core";
 import type { Fleet } from "../config/fleet-schema.ts";
-import { hostOf } from "./dns-ports.ts";
 import type { DnsRecord } from "./dns-record.ts";
 import type { PlacedObject, ServicePlan } from "./service-plans.ts";
-import { leadersOf } from "./shared-names.ts";
+import { leadersOf, sharedAs } from "./shared-names.ts";
 
 /** A site with its names, as the fleet has them. */
 export interface NamedSite {
@@ -19,7 +18,7 @@ export interface NamedSite {
 export function namesToPublish(site: string, names: Fleet["names"], sites: readonly NamedSite[]): readonly DnsRecord[] {
   return sites.flatMap(({ name: owner, records }) =>
     records.filter((record) => {
-      const shared = names?.[hostOf(record)];
+      const shared = sharedAs(record, names);
       if (shared === undefined || "follows" in shared) return owner === site;
       return leadersOf(shared).find((leader) => writes(leader, record, sites)) === site;
     }),

@@ -2,6 +2,8 @@ import assert from "node:assert/strict";
 import { sampleModel } from "../config/testing.ts";
 import { catalogue } from "./catalogue.ts";
 import { planFleet } from "./fleet.ts";
+import { namesToPublish } from "./published-names.ts";
+import { leadingTo } from "./shared-names.ts";
 
 const model = sampleModel("names-of-both-sites", catalogue);
 
@@ -24,6 +26,12 @@ describe("a name that sites share", () => {
     assert.deepEqual(leads(follows("cabin"), "_minecraft._tcp.games.home.arpa"), [
       "cabin: SRV 0 0 25566 games.home.arpa",
     ]);
+  });
+
+  it("is none that every object has by itself", () => {
+    const records = [{ name: "constructor", type: "A", value: "10.0.20.9", ttl: 60, from: "Pulumi.yaml#" }] as const;
+    assert.deepEqual(leadingTo("home", lists, records), records);
+    assert.deepEqual(namesToPublish("home", lists, [{ name: "home", records, services: [] }]), records);
   });
 
   it("lists all sites", () => {

@@ -11,6 +11,12 @@ export const leadersOf = (shared: NonNullable<SharedNames>[string]): readonly st
 export const isShared = (name: string, names: SharedNames): boolean =>
   names !== undefined && Object.hasOwn(names, name);
 
+/** What `names` of the fleet says of a record's host, if anything. */
+export function sharedAs(record: { readonly name: string }, names: SharedNames) {
+  const host = hostOf(record);
+  return isShared(host, names) ? names?.[host] : undefined;
+}
+
 /** What of a site's records is true in the whole fleet: without names that lead to other sites. */
 export function leadingTo<Each extends { readonly name: string }>(
   site: string,
@@ -18,7 +24,7 @@ export function leadingTo<Each extends { readonly name: string }>(
   records: readonly Each[],
 ): Each[] {
   return records.filter((record) => {
-    const shared = names?.[hostOf(record)];
+    const shared = sharedAs(record, names);
     return shared === undefined || leadersOf(shared).includes(site);
   });
 }

@@ -80,7 +80,9 @@ function labelNobodyHas(placed: Placed): Finding[] {
     .map((requirement) => {
       const { key, values, from } = requirement;
       const who = from === undefined ? nameOf(placed) : plan.instance;
-      const others = unique(site.topology.nodes.flatMap(({ labels }) => labels[key] ?? []));
+      const others = unique(
+        site.topology.nodes.flatMap(({ labels }) => (Object.hasOwn(labels, key) ? (labels[key] ?? []) : [])),
+      );
       const label = `\`${key}: ${JSON.stringify(values[0] ?? "")}\``;
       return {
         rule: labelNobodyHasRule.id,
