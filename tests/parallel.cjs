@@ -20,6 +20,7 @@ module.exports = function parallel(folders, longestFirst, left = []) {
   if (missing.length > 0) throw new Error(`there is no ${missing.join(", ")}: take it out of .mocharc.cjs`);
   return {
     "node-option": ["import=tsx"],
+    require: [join(root, "tests/kits/before-tests.ts")],
     spec: someAreNamed
       ? []
       : [...new Set([...longestFirst, ...all])].filter((file) => !left.includes(file)).map((file) => join(root, file)),

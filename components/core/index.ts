@@ -37,6 +37,7 @@ export * from "./networks.ts";
 export * from "./node.ts";
 export * from "./objects.ts";
 export * from "./once-each.ts";
+export * from "./optimise-later.ts";
 export * from "./placement.ts";
 export * from "./plan.ts";
 export * from "./policy-exception.ts";

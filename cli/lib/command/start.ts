@@ -1,11 +1,12 @@
 import { readFileSync } from "node:fs";
-import { isthmus } from "@isthmus/core";
+import { isthmus, optimiseLater } from "@isthmus/core";
 import { endOf, exitCode } from "../exit.ts";
 import type { Verb } from "./declare.ts";
 import { parse } from "./parse.ts";
 
 /** Runs what was typed; `called`: how the program is called in help. A mistake of a person's is a message and an exit code; a stack trace is a bug. */
 export async function start(verbs: readonly Verb[], words: readonly string[], called = isthmus): Promise<void> {
+  optimiseLater();
   endQuietlyWithReader();
   try {
     const typed = parse(verbs, words, { called, version: version() });
