@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { Ajv } from "ajv";
+import { Ajv2020 } from "ajv/dist/2020.js";
+import formats from "ajv-formats";
 import { validateXML } from "xmllint-wasm";
 import { evaluate } from "../evaluate.ts";
 import { deployment, release, site, spoiled, stackWith } from "../fixtures/resources.ts";
-import { sarifSchema } from "../fixtures/sarif-schema.ts";
 import { etcdOnDistinctHosts } from "../rules/placement/etcd-on-distinct-hosts.ts";
 import { storedDataBackedUp } from "../rules/safety/stored-data-backed-up.ts";
 import { imageHasVersion } from "../rules/security/image-has-version.ts";
@@ -64,8 +64,16 @@ describe("reports", () => {
 
   it("as SARIF keep to the standard, with file and line", () => {
     const log = toSarif(judged, locate);
-    const validate = new Ajv({ strict: true, allowUnionTypes: true }).compile(sarifSchema);
-    assert.ok(validate(log), JSON.stringify(validate.errors));
+    // The standard's own schema, as the makers of its tools publish it.
+    const at = join(
+      createRequire(import.meta.url).resolve("@microsoft/sarif-multitool-ts"),
+      "../../assets/sarif-2.1.0.schema.json",
+    );
+    const ajv = formats.default(new Ajv2020({ strict: false, unicodeRegExp: false }));
+    const validate = ajv.compile(JSON.parse(readFileSync(at, "utf8")) as object);
+    const valid: unknown[] = [log, toSarif(judged, () => undefined)];
+    for (const one of valid) assert.ok(validate(one), JSON.stringify(validate.errors));
+    assert.ok(!validate({ ...log, runs: [{ tool: {} }] }));
     const result = resultOf(log);
     assert.equal(log.runs[0]?.tool.driver.rules?.[result?.ruleIndex ?? -1]?.id, "image-has-version");
     assert.deepEqual(result?.locations?.[0]?.physicalLocation, {
