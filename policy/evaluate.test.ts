@@ -177,6 +177,14 @@ describe("fromEngine", () => {
     assert.deepEqual(fromEngine({ deployment: {} }), []);
   });
 
+  it("reads the events of a run that has ended, which tell no options", () => {
+    const [type, urn] = ["a:b:C", "urn:pulumi:a::b::a:b:C::it"];
+    const step = (state: unknown) => ({ resourcePreEvent: { metadata: { new: state } } });
+    const events = [{ preludeEvent: {} }, step({ urn, type, parent: "", inputs: { a: 1 } }), step(null)];
+    assert.deepEqual(fromEngine([...events, { summaryEvent: {} }]), [{ urn, type, name: "it", props: { a: 1 } }]);
+    assert.throws(() => fromEngine(events), /up to its summary/);
+  });
+
   it("says what is no state", () => {
     assert.throws(() => fromEngine({ resources: [] }), /neither the state of a stack .* nor a preview/);
   });

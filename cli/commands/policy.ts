@@ -14,7 +14,9 @@ export const command = declare({
     explain: text("rule", "explain one rule"),
     format: preset(oneOf("format", "how to print the result", formats), "text"),
     from: {
-      ...file("judge what `pulumi stack export` or `pulumi preview --json --show-sames` wrote, not the stack files"),
+      ...file(
+        "judge what `pulumi stack export` or `pulumi preview --json --show-sames` wrote, or the events of a preview, not the stack files",
+      ),
       excludes: ["list", "explain"],
     },
   },

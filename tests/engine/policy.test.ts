@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { evaluate, fromEngine } from "@isthmus/policy";
+import { execa } from "execa";
+import { evaluate, fromEngine, type Evaluation } from "@isthmus/policy";
 import { disposing, Fleet, must, needsPulumi, type Run, type Stack } from "../kits/engine/harness.ts";
 
 const pack = join(import.meta.dirname, "../../policy");
@@ -57,6 +58,26 @@ describe("policy pack", function () {
       /limits nothing: its average is 0.*#\/services\/shop\/host\s*$/s,
     );
     assert.ok(run.policies.every(({ message }) => !message.includes("canary-9f2c")));
+  });
+
+  it("says the same as `isthmus policy` says of a preview's events and of its JSON", async () => {
+    await breaking(...names);
+    const byPack = (await stack.preview({ policyPack: pack })).policies.map(
+      ({ policy, urn }) => `${policy} ${urn ?? ""}`,
+    );
+    const written = {
+      "events.json": must(await stack.preview()).eventLog,
+      "preview.json": must(await stack.preview({ args: ["--json", "--show-sames"] })).stdout,
+    };
+    for (const [name, text] of Object.entries(written)) {
+      writeFileSync(join(fleet.program, name), text);
+      const words = ["policy", "--from", join(fleet.program, name), "--format", "json"];
+      const { stdout, exitCode } = await execa("node", [join(pack, "../cli/isthmus.js"), ...words], { reject: false });
+      const failures = Object.values(JSON.parse(stdout) as Record<string, Evaluation>).flatMap((one) => one.failures);
+      assert.deepEqual(failures.map(({ rule, urn }) => `${rule} ${urn}`).sort(), [...byPack].sort(), name);
+      assert.equal(exitCode, 1);
+    }
+    assert.equal(byPack.length, names.length);
   });
 
   it("goes by --policy-pack-config, which it checks", async () => {

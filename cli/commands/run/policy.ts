@@ -75,10 +75,12 @@ function written(file: string, config: string): ToPrint {
   return { judged: [{ stack, evaluation: evaluateIn(config, resources) }], locate: () => undefined };
 }
 
+/** One document, or a list of them with one in each line, as `--event-log` writes it. */
 function readJson(file: string): unknown {
-  const text = readFileSync(file, "utf8");
+  const text = readFileSync(file, "utf8").trim();
   try {
-    return JSON.parse(text) as unknown;
+    const isLog = /^\{.*\}\r?\n\{/.test(text);
+    return isLog ? text.split("\n").map((line) => JSON.parse(line) as unknown) : (JSON.parse(text) as unknown);
   } catch {
     throw new UserError(`${file} is not JSON`);
   }
