@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { hashOf, revealedThroughout } from "@isthmus/core";
 import { parseAllDocuments } from "yaml";
+import { onceForEachText } from "./once-for-each-text.ts";
 import {
   clusterType,
   isRecord,
@@ -88,14 +89,19 @@ export function withObjects(resource: PolicyResource, charts: Charts): readonly 
   if (resource.type === clusterType) {
     // Without the texts, or a rule that reads YAML would report each object twice.
     const { manifests, ...props } = resource.props;
-    const documents = textsAt(manifests).flatMap((text) => parseAllDocuments(text, { logLevel: "silent" }));
-    const objects = documents.map((document) => document.toJS() as unknown).filter(isRecord);
+    const objects = textsAt(manifests).flatMap(objectsIn);
     return [{ ...resource, props }, ...objects.map((object) => madeBy(resource, object))];
   }
   const objects = resource.type === releaseType ? charts(resource) : undefined;
   if (objects === undefined) return [resource];
   return [{ ...resource, objectsSeen: true }, ...objects.map((object) => madeBy(resource, object))];
 }
+
+const objectsIn = onceForEachText((text): readonly Props[] =>
+  parseAllDocuments(text, { logLevel: "silent" })
+    .map((document) => document.toJS() as unknown)
+    .filter(isRecord),
+);
 
 function madeBy(maker: PolicyResource, object: Props): PolicyResource {
   const [apiVersion = "", kind = ""] = [textAt(object, "apiVersion"), textAt(object, "kind")];

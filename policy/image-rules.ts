@@ -13,7 +13,7 @@ import {
 } from "./rule.ts";
 import { imagesIn, type ImageUse } from "./subjects/images.ts";
 import { mayRunPods } from "./subjects/pods.ts";
-import { nodesOf, pathText } from "./walk.ts";
+import { pathText, unknownsIn } from "./walk.ts";
 
 /** What is wrong with an image, as the end of a sentence, and the fix. */
 interface ImageFault {
@@ -75,8 +75,6 @@ function ofObject(resource: PolicyResource): Found {
 const holding = new Set(["spec", "template", "containers", "initContainers", "command", "args"]);
 
 const unknownPods = (root: string, value: unknown): readonly Outcome[] =>
-  nodesOf(value)
-    .filter(
-      ({ value: one, keys }) => isUnknown(one) && holding.has(keys.findLast((key) => !key.startsWith("[")) ?? root),
-    )
+  unknownsIn(value)
+    .filter(({ keys }) => holding.has(keys.findLast((key) => !key.startsWith("[")) ?? root))
     .map(({ keys }) => unknown(pathText(root, keys)));

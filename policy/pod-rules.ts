@@ -12,6 +12,7 @@ import {
   type RuleContext,
   type RuleDefinition,
 } from "./rule.ts";
+import { unknownPart } from "./unknown-parts.ts";
 import { firstUnknown } from "./walk.ts";
 
 type OfPods<Settings> = Omit<RuleDefinition<Settings>, "scope" | "objectsOnly" | "applies" | "check"> & {
@@ -66,8 +67,9 @@ const unknownContainers = ({ spec, at }: Pod): readonly Outcome[] =>
   containerLists.filter((list) => [spec[list]].flat().some(isUnknown)).map((list) => unknown(`${at}.${list}`));
 
 /** Why an object has no pods to look at: they are not known yet, an operator makes them, or it runs none. */
-const withoutPods = onceEach(({ props: { spec } }: PolicyResource): Outcome => {
-  const open = firstUnknown("spec", spec);
+const withoutPods = onceEach((resource: PolicyResource): Outcome => {
+  const { spec } = resource.props;
+  const open = unknownPart({ ...resource, props: { spec } }, "anywhere");
   if (open !== undefined) return unknown(open);
   return imagesIn("spec", spec).length === 0
     ? notApplicable("it runs no pods")

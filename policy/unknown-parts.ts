@@ -1,20 +1,20 @@
 /** A rule that searches for something finds nothing in a map or list that is not known yet. That must not count as a pass. */
-import { isUnknown, onceEach } from "@isthmus/core";
+import { onceEach } from "@isthmus/core";
 import { kubernetesKind, releaseType, type PolicyResource } from "./resource.ts";
-import { nodesOf, placeOf, type Node } from "./walk.ts";
+import { placeOf, unknownsIn, type Node } from "./walk.ts";
 
 /** Where a rule searches: anywhere in objects and in the values of charts, or at paths such as `spec.tls.*.hosts`. */
 export type Searched = "anywhere" | readonly string[];
 
 /** The path of the first unknown value that may hide what is searched for. */
 export function unknownPart(resource: PolicyResource, searched: Searched): string | undefined {
-  const found = unknownsIn(resource).find(({ keys }) =>
+  const found = unknownsOf(resource).find(({ keys }) =>
     searched === "anywhere" ? mayHaveParts(keys, resource) : searched.some((path) => leadsTo(keys, path)),
   );
   return found && placeOf(found);
 }
 
-const unknownsIn = onceEach(({ props }: PolicyResource) => nodesOf(props).filter(({ value }) => isUnknown(value)));
+const unknownsOf = onceEach(({ props }: PolicyResource) => unknownsIn(props));
 
 function leadsTo(keys: Node["keys"], path: string): boolean {
   const steps = path.split(".");

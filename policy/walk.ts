@@ -1,5 +1,6 @@
 import { parseAllDocuments, visit, type Document } from "yaml";
-import { isSecret, isUnknown, onceEach, revealed } from "@isthmus/core";
+import { isSecret, isUnknown, onceEach, revealed, unknownMark } from "@isthmus/core";
+import { onceForEachText } from "./once-for-each-text.ts";
 import { isRecord, type Props } from "./resource.ts";
 
 /** A place in nested data. */
@@ -35,7 +36,8 @@ function collect(node: Node, into: Node[]): void {
     });
   } else if (isRecord(value)) {
     if (value !== node.value) into.push({ ...node, value });
-    for (const [key, item] of Object.entries(value)) {
+    for (const key of Object.keys(value)) {
+      const item = value[key];
       if (key.startsWith("__")) continue; // what the engine and providers note down for themselves
       collect({ keys: [...node.keys, key], value: revealed(item), secret: isSecret(item), holder: value }, into);
     }
@@ -43,14 +45,10 @@ function collect(node: Node, into: Node[]): void {
 }
 
 /** Every node is given the same scripts, and parsing one takes longer than all that rules then do with it. */
-const parsedTexts = new Map<string, unknown>();
+const parsedOnce = onceForEachText(parsed);
 
 /** What a text of several lines holds, if it is YAML of maps and lists; the parts of a stream as a list. */
-function embedded(text: string): unknown {
-  if (!text.includes("\n")) return undefined;
-  if (!parsedTexts.has(text)) parsedTexts.set(text, parsed(text));
-  return parsedTexts.get(text);
-}
+const embedded = (text: string): unknown => (text.includes("\n") ? parsedOnce(text) : undefined);
 
 function parsed(text: string): unknown {
   if (!/^[ \t]*(- )?["']?[\w./-]+["']?:(\s|$)/m.test(text)) return undefined;
@@ -82,6 +80,19 @@ export const placeOf = ({ keys }: Pick<Node, "keys">): string => pathText("", ke
 
 /** The path of the first value below `value` that only the deployment will know. */
 export function firstUnknown(root: string, value: unknown): string | undefined {
-  const found = nodesOf(value).find((node) => isUnknown(node.value));
+  const [found] = unknownsIn(value);
   return found === undefined ? undefined : pathText(root, found.keys);
 }
+
+/** The values below `value` that only the deployment will know. */
+export const unknownsIn = (value: unknown): readonly Node[] =>
+  holdsUnknown(value) ? nodesOf(value).filter((node) => isUnknown(node.value)) : [];
+
+/** Nearly always there is none, and that is seen without noting down every place. */
+function holdsUnknown(given: unknown): boolean {
+  const value = revealed(given);
+  if (typeof value === "string") return isUnknown(value) || value.includes(unknownMark);
+  return typeof value === "object" && value !== null && objectHoldsUnknown(value);
+}
+
+const objectHoldsUnknown = (value: object): boolean => Object.values(value).some(holdsUnknown);

@@ -42,13 +42,17 @@ export function revealed(value: unknown): unknown {
   return typeof value["plaintext"] === "string" ? fromJson(value["plaintext"]) : unknownMark;
 }
 
-/** A value with every secret in it revealed, at any depth. */
+/** A value with every secret in it revealed, at any depth. What holds no secret is not copied. */
 export function revealedThroughout(value: unknown): unknown {
+  if (!holdsSecret(value)) return value;
   const shown = revealed(value);
   if (Array.isArray(shown)) return shown.map(revealedThroughout);
   if (typeof shown !== "object" || shown === null) return shown;
   return Object.fromEntries(Object.entries(shown).map(([key, inner]) => [key, revealedThroughout(inner)]));
 }
+
+const holdsSecret = (value: unknown): boolean =>
+  typeof value === "object" && value !== null && (isSecret(value) || Object.values(value).some(holdsSecret));
 
 function fromJson(text: string): unknown {
   try {

@@ -124,7 +124,8 @@ function readAll<Facts>(
   for (const { name, urn, props } of resources) {
     const open = keys.map((key) => firstUnknown(key, props[key])).find((path) => path !== undefined);
     if (open !== undefined) return unknown(`${open} of ${name}`);
-    const facts = shape.safeParse(revealedThroughout(props));
+    // Compiling a shape takes longer than reading the few resources that have it.
+    const facts = shape.safeParse(revealedThroughout(props), { jitless: true });
     if (!facts.success) {
       const [issue] = facts.error.issues;
       return notSeen(`the facts of ${name} cannot be read: ${issue?.path.join(".") ?? ""}: ${issue?.message ?? ""}`);

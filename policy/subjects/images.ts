@@ -19,6 +19,7 @@ export interface ImageUse {
 }
 
 const tagKeys = ["tag", "imageTag", "version"];
+const imageParts = ["repository", "registry", "tag", "digest", "sha", "reference"];
 const digestKeys = ["digest", "imageDigest", "sha", "sha256"];
 
 /** Every image that `root` names, in the shapes that Kubernetes, charts and operators use, and in arguments of programs. */
@@ -73,8 +74,7 @@ function isImageInParts(node: Node): boolean {
   const { value } = node;
   if (!isRecord(value)) return false;
   const says = (key: string) => isSaid(revealed(value[key]));
-  if (node.keys.some(isImageWord) && ["repository", "registry", "tag", "digest", "sha", "reference"].some(says))
-    return true;
+  if (imageParts.some(says) && node.keys.some(isImageWord)) return true;
   return says("repository") && ["tag", "digest", "sha", "pullPolicy", "imagePullPolicy"].some((key) => key in value);
 }
 

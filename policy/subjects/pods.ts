@@ -64,6 +64,7 @@ interface Place {
 }
 
 function podsBelow({ value, keys, above }: Place, resource: PolicyResource): readonly Pod[] {
+  if (!holdsContainers(value)) return [];
   if (Array.isArray(value)) {
     return value.flatMap((item, index) =>
       podsBelow({ value: item, keys: [...keys, `[${index}]`], above: {} }, resource),
@@ -77,6 +78,9 @@ function podsBelow({ value, keys, above }: Place, resource: PolicyResource): rea
     podsBelow({ value: item, keys: [...keys, key], above: value }, resource),
   );
 }
+
+const holdsContainers = (value: unknown): boolean =>
+  typeof value === "object" && value !== null && ("containers" in value || Object.values(value).some(holdsContainers));
 
 /** Where a pod's specification has containers. */
 export const containerLists = ["initContainers", "containers", "ephemeralContainers"] as const;

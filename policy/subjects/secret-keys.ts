@@ -1,4 +1,5 @@
 import { isUnknown } from "@isthmus/core";
+import { onceForEachText } from "../once-for-each-text.ts";
 import type { Props } from "../resource.ts";
 import type { Node } from "../walk.ts";
 
@@ -23,17 +24,17 @@ const namingWords = new Set(["existing", "ref", "reference", "name", "pull"]);
 type Suspicion = "no" | "literal" | "name-or-literal";
 
 /** `adminPassword`, `DB_PASSWORD`, `s3.secret-key` in lower-case words. */
-export function wordsOf(key: string): string[] {
-  return key
+export const wordsOf = onceForEachText((key): readonly string[] =>
+  key
     .replaceAll(/([a-z0-9])([A-Z])/g, "$1 $2")
     .replaceAll(/([A-Z])([A-Z][a-z])/g, "$1 $2")
     .toLowerCase()
     .split(/[^a-z0-9]+/)
-    .filter((word) => word !== "");
-}
+    .filter((word) => word !== ""),
+);
 
 /** Whether a key suggests that its value is a secret. */
-function suspicionOf(key: string): Suspicion {
+const suspicionOf = onceForEachText((key): Suspicion => {
   const words = wordsOf(key);
   if (words.some((word) => namingWords.has(word))) return "no";
   const [before, last] = [words.at(-2), words.at(-1)];
@@ -45,7 +46,7 @@ function suspicionOf(key: string): Suspicion {
   if (last === "secret") return isItself ? "literal" : "name-or-literal";
   const isKey = last === "key" && words.slice(0, -1).some((word) => secretKeyWords.has(word));
   return isKey ? "literal" : "no";
-}
+});
 
 /** The key of a leaf, or of the list that it is in; in a list of `{name, value}` pairs, such as `env`, the name. */
 export function keyOf(node: Node): string {

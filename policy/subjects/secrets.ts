@@ -1,4 +1,5 @@
 import { hasRandomPart, isUnknown, revealed, secretShape } from "@isthmus/core";
+import { onceForEachText } from "../once-for-each-text.ts";
 import type { PolicyResource } from "../resource.ts";
 import { fail, unknown, type Outcome } from "../rule.ts";
 import { nodesOf, pathText, type Node } from "../walk.ts";
@@ -35,12 +36,14 @@ const plain = "a secret as plain text";
 function whatIsIn(node: Node): string | undefined {
   if (isLiteralSecret(node)) return plain;
   if (typeof node.value !== "string") return undefined;
-  const shape = secretShape(node.value);
-  if (shape !== undefined) return shape;
-  if (pairsIn(node.value).some(isLiteralSecret)) return plain;
-  const isRandom = hasRandomPart(node.value) && !isPublicName(keyOf(node));
-  return isRandom ? "a text that was drawn by lot, as secrets are" : undefined;
+  const isRandom = (text: string): boolean => looksRandom(text) && !isPublicName(keyOf(node));
+  return inText(node.value) ?? (isRandom(node.value) ? "a text that was drawn by lot, as secrets are" : undefined);
 }
+
+const inText = onceForEachText(
+  (text) => secretShape(text) ?? (pairsIn(text).some(isLiteralSecret) ? plain : undefined),
+);
+const looksRandom = onceForEachText(hasRandomPart);
 
 /** `--password=x`, `--password x`, `DB_PASSWORD=x`, `password = x`, as arguments, scripts and configuration files have them. */
 const pair =

@@ -1,7 +1,7 @@
 import { isUnknown } from "@isthmus/core";
 import { recordAt, textAt, type PolicyResource } from "../resource.ts";
 import type { StackView } from "../stack-view.ts";
-import { nodesOf, placeOf } from "../walk.ts";
+import { nodesOf, placeOf, type Node } from "../walk.ts";
 import { inputsOf } from "./inputs.ts";
 import { keyOf, wordsOf } from "./secret-keys.ts";
 
@@ -14,7 +14,7 @@ export interface Verification {
 /** The switches in a resource, whatever each program calls its own. */
 export function verificationsOf(resource: PolicyResource, stack: StackView): readonly Verification[] {
   if (isStated(resource, stack)) return [];
-  const leaves = nodesOf(inputsOf(resource)).filter(({ value }) => typeof value !== "object");
+  const leaves = nodesOf(inputsOf(resource)).filter(maySwitch);
   return leaves.flatMap((node): Verification[] => {
     const flag = typeof node.value === "string" ? /^--([a-z][\w-]*)(?:=(\w+))?$/i.exec(node.value) : null;
     if (isUnknown(node.value) && inList.test(node.keys.slice(-2).join("")))
@@ -32,6 +32,10 @@ export function verificationsOf(resource: PolicyResource, stack: StackView): rea
     return said === undefined ? [] : [{ at, is: said === off ? "off" : "on" }];
   });
 }
+
+const maySwitch = (node: Node): boolean =>
+  typeof node.value !== "object" &&
+  (isUnknown(node.value) || String(node.value).startsWith("--") || meansOff(keyOf(node)) !== undefined);
 
 /** An argument or a variable that may be such a switch. */
 const inList = /(args|command|env)\[\d+\]$/i;
