@@ -1,6 +1,7 @@
 import { mayRunOn, topologyKey } from "@isthmus/core";
-import { kubernetesKind, recordAt, recordsAt, siteType, textAt, type PolicyResource } from "../resource.ts";
+import { kubernetesKind, recordAt, recordsAt, siteType, subject, textAt, type PolicyResource } from "../resource.ts";
 import type { StackView } from "../stack-view.ts";
+import { unknownPart } from "../unknown-parts.ts";
 import { fleetOf, isOutcome, writtenIn } from "./fleet.ts";
 import { hostPathIn } from "./host-access.ts";
 import type { Pod } from "./pods.ts";
@@ -38,6 +39,16 @@ function claimed({ spec, resource }: Pod, stack: StackView): readonly string[] {
     .filter(({ props }) => names.includes(textAt(props, "metadata", "name")))
     .filter(({ props }) => !("required" in recordAt(props, "spec", "nodeAffinity")))
     .flatMap(({ props }) => textAt(props, "spec", "hostPath", "path") ?? []);
+}
+
+/** The first part that is not known yet of claims and volumes, if a pod has a claim and the part may lead it to a folder. */
+export function unknownVolume({ spec }: Pod, stack: StackView): string | undefined {
+  if (!recordsAt(spec, "volumes").some((volume) => "persistentVolumeClaim" in volume)) return undefined;
+  const parts = ["PersistentVolumeClaim", "PersistentVolume"].flatMap(stack.ofKind).flatMap((one) => {
+    const part = unknownPart(one, ["spec.volumeName", "spec.hostPath"]);
+    return part === undefined ? [] : [`${subject(one)}: ${part}`];
+  });
+  return parts[0];
 }
 
 /** Whether pods of an object come back to the nodes that they were on: each node has one, or there is no other that takes them. */

@@ -1,7 +1,7 @@
 import { podRule } from "../../pod-rules.ts";
 import { kubernetesKind } from "../../resource.ts";
 import { fail, unknown } from "../../rule.ts";
-import { foldersOfNode, staysOnNodes } from "../../subjects/node-folders.ts";
+import { foldersOfNode, staysOnNodes, unknownVolume } from "../../subjects/node-folders.ts";
 import { firstUnknown } from "../../walk.ts";
 
 export const dataNotLeftBehind = podRule({
@@ -14,7 +14,7 @@ export const dataNotLeftBehind = podRule({
   reads: ["volumes"],
   check: (pod, { stack }) => {
     const folders = ending.has(kubernetesKind(pod.resource) ?? "") ? [] : foldersOfNode(pod, stack);
-    if (folders.length === 0) return [];
+    if (folders.length === 0) return [unknownVolume(pod, stack) ?? []].flat().map(unknown);
     const open = ["nodeSelector", "affinity"]
       .map((key) => firstUnknown(`${pod.at}.${key}`, pod.spec[key]))
       .find(Boolean);
