@@ -1,6 +1,5 @@
-import { isIPv4 } from "node:net";
 import type { Beyond, Errand, PlacedService } from "@isthmus/availability";
-import { isPrivateAddress, referencesIn, unique, type SiteExports } from "@isthmus/core";
+import { familyOf, isPrivateAddress, referencesIn, unique, type SiteExports } from "@isthmus/core";
 import type { SitePlan } from "./plans.ts";
 import type { ServicePlan } from "./service-plans.ts";
 
@@ -119,7 +118,7 @@ function atPeer({ site, output, to, undone }: Visit, sites: readonly Place[]): E
 
 /** What it takes to reach a host by its name or address. */
 function wayTo(host: string, place: Place): Beyond[] {
-  if (isIPv4(host)) return isPrivateAddress(host) ? [] : ["internet"];
+  if (familyOf(host) !== undefined) return isPrivateAddress(host) ? [] : ["internet"];
   return isOwnName(host, place) ? ["names"] : publicName(place);
 }
 

@@ -138,6 +138,8 @@ export interface Workload {
   readonly selector: Readonly<Record<string, string>>;
   /** Of each member, all its containers together. */
   readonly requests: { readonly memory: Bytes; readonly cpu: Cpu };
+  /** Of one on every node that asks for a share of its node's cores: `requests.cpu` is then what it asks of the largest. */
+  readonly percentOfCores?: number | undefined;
   readonly limits: { readonly memory: Bytes };
   /** Keys of the stack files that members and requests come from, also where they have their default. Default: none, both are fixed. */
   readonly sizedBy?: readonly SourcePath[] | undefined;

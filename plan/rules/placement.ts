@@ -136,8 +136,8 @@ function noNode(placed: Placed): Finding[] {
 
 function tooFewNodes(placed: Placed): Finding[] {
   const { workload, plan, site } = placed;
-  const members = membersAt(workload, site.name);
-  if (members === undefined) return [];
+  const stated = membersAt(workload, site.name);
+  const members = stated ?? eligible(placed).length;
   return workload.runsOn.spread
     .filter((spread) => spread.required && spread.over !== "site")
     .flatMap(({ over }) => {
@@ -149,7 +149,10 @@ function tooFewNodes(placed: Placed): Finding[] {
           rule: tooFewNodesRule.id,
           at: plan.from,
           problem: `${nameOf(placed)} has ${members} members that need a ${what} each, and ${places.length} may run them (${places.join(", ")})`,
-          fix: `ask for ${places.length % 2 === 0 ? places.length - 1 : places.length} in ${keyText(plan.from)}, or add ${members - places.length} more to \`nodes\``,
+          fix:
+            stated === undefined
+              ? `remove its \`podAntiAffinity\` from what ${keyText(plan.from)} names: a DaemonSet has a pod on every node`
+              : `ask for ${places.length % 2 === 0 ? places.length - 1 : places.length} in ${keyText(plan.from)}, or add ${members - places.length} more to \`nodes\``,
         },
       ];
     });

@@ -55,6 +55,7 @@ export const workloadShape: z.ZodType<Workload> = z.object({
   members: z.union([z.object({ perSite: z.record(z.string(), z.number()) }), z.object({ perNode: z.literal(true) })]),
   selector: z.record(z.string(), z.string()),
   requests: z.object({ memory: shapes.bytes, cpu: shapes.cpu }),
+  percentOfCores: z.number().optional(),
   limits: z.object({ memory: shapes.bytes }),
   architectures: z.array(z.enum(allArchitectures)),
   uses: z.array(use),

@@ -93,6 +93,44 @@ describe("the budget", () => {
     assert.deepEqual(tiny(213, 120), [[], [undefined, 97, 97]]);
   });
 
+  it("takes a share of each node's own cores, not of the largest one's", () => {
+    const mixed = sample.site("a", [
+      sample.node("pi", "a", { role: "server", memory: "8Gi", cpu: "2" }),
+      sample.node("desktop", "a", { memory: "8Gi", cpu: "16" }),
+    ]);
+    const requests = { memory: "64Mi", cpu: "1920m" } as const;
+    const manager = sample.workload({ members: { perNode: true }, requests, percentOfCores: 12 });
+    const { nodes, sites } = budget({ sites: [mixed] }, [sample.service("a/storage", manager)]);
+    assert.deepEqual(
+      nodes.map(({ fixed }) => fixed.cpu),
+      [400 + 240, 1920],
+    );
+    assert.deepEqual([sites[0]?.requested.cpu, sites[0]?.unschedulable], [400 + 240 + 1920, []]);
+  });
+
+  it("leaves a node to those who may run nowhere else", () => {
+    const onOne = { ...onAgents, required: [{ key: "kubernetes.io/hostname", values: ["one"] }] };
+    const named = sample.site(
+      "a",
+      labelled.nodes.map((node) => ({ ...node, labels: { ...node.labels, "kubernetes.io/hostname": node.name } })),
+    );
+    const services = [
+      sample.service("a/large", sample.workload({ requests: { memory: "5Gi", cpu: "1" }, runsOn: onAgents })),
+      sample.service("a/pinned", sample.workload({ requests: { memory: "4Gi", cpu: "1" }, runsOn: onOne })),
+    ];
+    assert.deepEqual(budget({ sites: [named] }, services).sites[0]?.unschedulable, []);
+  });
+
+  it("has one pod on each host of what is to be on every node and keeps hosts apart", () => {
+    const shared = sample.site(
+      "a",
+      site.nodes.map((node) => ({ ...node, host: "pve" })),
+    );
+    const agent = sample.workload({ members: { perNode: true }, runsOn: sample.apartOver("host") });
+    const [waiting] = budget({ sites: [shared] }, [sample.service("a/x", agent)]).sites[0]?.unschedulable ?? [];
+    assert.deepEqual([waiting?.members, waiting?.of, waiting?.because], [2, 3, "no node may have it"]);
+  });
+
   it("says who finds no node at all, and why", () => {
     const unschedulable = (over: Parameters<typeof sample.workload>[0]) =>
       budget({ sites: [labelled] }, [sample.service("a/x", sample.workload(over))]).sites[0]?.unschedulable;

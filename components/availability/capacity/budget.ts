@@ -1,4 +1,4 @@
-import { staysWithNode, type Node, type NodeRole, type SiteTopology, type Topology } from "@isthmus/core";
+import { membersAt, staysWithNode, type Node, type NodeRole, type SiteTopology, type Topology } from "@isthmus/core";
 import { classifier } from "../model/equivalence.ts";
 import { damageOf } from "../model/damage.ts";
 import { indexFleet, type FleetIndex } from "../model/fleet-index.ts";
@@ -7,7 +7,7 @@ import { whyNoNode } from "../model/refusal.ts";
 import {
   allocatableOf,
   capacityOf,
-  firstFit,
+  fitOf,
   freeRoom,
   isFixed,
   isOverfull,
@@ -16,6 +16,7 @@ import {
   missingText,
   placeable,
   requestsOf,
+  requestsOn,
   systemReserve,
   type Amount,
   type Load,
@@ -80,8 +81,9 @@ function nodeBudgets(site: SiteTopology, loads: readonly Load[]): NodeBudget[] {
   const share = new Map(site.nodes.map((node) => [node, nothing]));
   for (const { workload, group, members } of loads) {
     const sums = isFixed(workload) ? fixed : share;
-    const each = times(requestsOf(workload), members / group.eligible.length);
-    for (const node of group.eligible) sums.set(node, plus(sums.get(node) ?? nothing, each));
+    const part = members / group.eligible.length;
+    for (const node of group.eligible)
+      sums.set(node, plus(sums.get(node) ?? nothing, times(requestsOn(node, workload), part)));
   }
   return site.nodes.map((node): NodeBudget => {
     const own = fixed.get(node) ?? nothing;
@@ -115,7 +117,7 @@ function siteBudget(index: FleetIndex, site: SiteTopology, classOf: ReturnType<t
     site: site.name,
     capacity: sum(site.nodes.map(capacityOf)),
     allocatable: sum(site.nodes.map(allocatableOf)),
-    requested: sum(loads.map(({ workload, members }) => times(requestsOf(workload), members))),
+    requested: sum(loads.map(requestedBy)),
     unschedulable: [
       ...neverPlaced(index, site.name),
       ...unschedulableOn(index, site.nodes, { loads, movingOnly: false }),
@@ -124,12 +126,17 @@ function siteBudget(index: FleetIndex, site: SiteTopology, classOf: ReturnType<t
   };
 }
 
+const requestedBy = ({ workload, group, members }: Load): Amount =>
+  workload.perNode
+    ? sum(group.eligible.map((node) => requestsOn(node, workload)))
+    : times(requestsOf(workload), members);
+
 /** Members that labels, taints, architectures or hard spread leave without a node. */
 function neverPlaced(index: FleetIndex, site: string): Unschedulable[] {
   return index.services.flatMap(({ service, workloads }) =>
     workloads.flatMap(({ workload, apart, groups }): Unschedulable[] => {
-      const placed = groups.find((group) => group.site === site)?.placed ?? 0;
-      const wanted = "perSite" in workload.members ? (workload.members.perSite[site] ?? 0) : placed;
+      const { placed = 0, eligible = [] } = groups.find((group) => group.site === site) ?? {};
+      const wanted = membersAt(workload, site) ?? eligible.length;
       if (service.site !== undefined && service.site !== site) return [];
       if (placed >= wanted) return [];
       const nodes = index.sites.get(site)?.nodes ?? [];
@@ -155,7 +162,7 @@ function unschedulableOn(
   const queue = [...sorted.filter(isBound), ...sorted.filter((load) => !isBound(load))];
   const wanted = queue.map((load) => placeable(load, nodes));
   const free = freeRoom(nodes, loads);
-  const fitted = firstFit(free, wanted);
+  const fitted = fitOf(free, wanted);
   const overfull = [...free.values()].some(isOverfull);
   const fixed = overfull ? fixedThatDoNotFit(index, nodes, loads) : [];
   const rest = queue.flatMap((load, place): Unschedulable[] => {

@@ -43,6 +43,14 @@ export function requestsOf(workload: IndexedWorkload): Amount {
   return { memory: toMebibytes(requests.memory), cpu: toMillicores(requests.cpu), pods: controller === "host" ? 0 : 1 };
 }
 
+/** What a member asks of one node. */
+export function requestsOn(node: Node, workload: IndexedWorkload): Amount {
+  const { percentOfCores } = workload.workload;
+  const requests = requestsOf(workload);
+  if (percentOfCores === undefined) return requests;
+  return { ...requests, cpu: Math.ceil((toMillicores(node.cpu) * percentOfCores) / 100) };
+}
+
 /** Members that stand on given nodes and nowhere else: one per node, or a process of the host. */
 export const isFixed = (workload: IndexedWorkload): boolean =>
   workload.perNode || workload.workload.controller === "host";
@@ -69,7 +77,7 @@ export function loadsAt(index: FleetIndex, site: string): Load[] {
 export function freeRoom(nodes: readonly Node[], loads: readonly Load[]): Map<Node, Amount> {
   const free = new Map(nodes.map((node) => [node, allocatableOf(node)]));
   for (const { workload, group } of loads.filter((load) => isFixed(load.workload))) {
-    for (const node of group.eligible) take(free, node, requestsOf(workload));
+    for (const node of group.eligible) take(free, node, requestsOn(node, workload));
   }
   return free;
 }
@@ -120,6 +128,19 @@ export function firstFit(free: Map<Node, Amount>, loads: readonly Load[]): Fit[]
   });
 }
 
+/** The same; where that leaves somebody out, once more with those first who have the fewest nodes to choose from. */
+export function fitOf(free: ReadonlyMap<Node, Amount>, loads: readonly Load[]): Fit[] {
+  const asGiven = firstFit(new Map(free), loads);
+  if (allFit(loads, asGiven)) return asGiven;
+  const choice = ({ workload, group, members }: Load): number =>
+    group.eligible.filter((node) => free.has(node)).length - (workload.apart === "anywhere" ? 1 : members);
+  const choosiest = loads.toSorted((a, b) => choice(a) - choice(b));
+  return allFit(choosiest, firstFit(new Map(free), choosiest)) ? loads.map(({ members }) => ({ members })) : asGiven;
+}
+
+const allFit = (loads: readonly Load[], fits: readonly Fit[]): boolean =>
+  fits.every((fit, place) => fit.members === loads[place]?.members);
+
 /** What is missing on a node, as a person would have to add it: `1.5 GiB of memory and 0.2 cores`. */
 export function missingText({ memory, cpu, pods }: Amount): string {
   const parts = [
@@ -145,8 +166,7 @@ export function largestFirst(loads: readonly Load[]): Load[] {
  */
 export function roomFor(nodes: readonly Node[], loads: readonly Load[]): (load: Load) => Fit {
   const movable = largestFirst(loads.filter((load) => !isFixed(load.workload))).map((load) => placeable(load, nodes));
-  const together = firstFit(freeRoom(nodes, loads), movable);
-  if (together.every((fit, place) => fit.members === movable[place]?.members)) return ({ members }) => ({ members });
+  if (allFit(movable, fitOf(freeRoom(nodes, loads), movable))) return ({ members }) => ({ members });
   return (load) => {
     const others = movable.filter((other) => other.group !== load.group);
     return firstFit(freeRoom(nodes, loads), [...others, placeable(load, nodes)]).at(-1) ?? { members: 0 };

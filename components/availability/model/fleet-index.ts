@@ -178,7 +178,8 @@ function mayStandOn(service: PlacedService, workload: Workload, node: Node): boo
 function apartOf(service: PlacedService, workload: Workload): Apart {
   const over = workload.runsOn.spread.filter((rule) => rule.required).map((rule) => rule.over);
   const controlPlane = service.site !== undefined && service.id === controlPlaneId(service.site);
-  if ("perNode" in workload.members || controlPlane) return "node";
+  if (controlPlane) return "node";
+  if ("perNode" in workload.members) return over.includes("host") ? "host" : "node";
   return (["site", "host", "node"] as const).find((domain) => over.includes(domain)) ?? "anywhere";
 }
 

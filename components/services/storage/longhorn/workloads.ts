@@ -53,6 +53,7 @@ export function longhornWorkloads(context: Context): Workload[] {
       controller: "operator",
       selector: { "longhorn.io/component": "instance-manager" },
       requests: { memory: defaultRequest.memory, cpu: `${instanceManagerCpu(site.topology.nodes)}m` },
+      percentOfCores: instanceManagerShare,
       limits: { memory: "2Gi" },
       reads: dataAtHand,
       writes: dataAtHand,
