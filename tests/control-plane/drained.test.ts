@@ -65,6 +65,8 @@ describe("a node that is drained, and a workload that is changed", function () {
     await cordon(api, on, true);
     assert.deepEqual(await rollOut(api, [grafana], 15), [nameOf(grafana)]);
     await cordon(api, on, false);
+    await api.merge(grafana, { spec: { strategy: { type: "Recreate", rollingUpdate: null } } });
+    assert.deepEqual(await rollOut(api, [grafana], 60), []);
   });
 
   it("does not finish where a budget lets nobody go", async () => {

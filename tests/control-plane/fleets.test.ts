@@ -8,6 +8,7 @@ import { load } from "../../config/load.ts";
 import { catalogue } from "../../plan/catalogue.ts";
 import { planFleet } from "../../plan/fleet.ts";
 import type { FleetPlan, SitePlan } from "../../plan/plans.ts";
+import { unknownCharts } from "../kits/control-plane/chart-pods.ts";
 import { clear } from "../kits/control-plane/clear.ts";
 import { startCluster, type Cluster } from "../kits/control-plane/cluster.ts";
 import { nodesOf, withPlannedRoom } from "../kits/control-plane/nodes.ts";
@@ -46,38 +47,42 @@ function madeBy(seed: number): FleetPlan {
 /** What becomes of such a finding is that pods wait. */
 const ofPlaces = ["label-nobody-has", "node-too-small", "rollout-stuck", "site-too-small", "too-few-nodes"];
 
+async function isAsPlanned(cluster: Cluster, fleet: FleetPlan, plan: SitePlan): Promise<void> {
+  const budgets = budget(fleet.footprint.topology, fleet.footprint.services);
+  const nodes = withPlannedRoom(nodesOf(plan), budgets, plan);
+  const end = await settle(cluster, { fleet, plan, root, nodes });
+  try {
+    const pods = await settled(cluster);
+    assert.deepEqual(disagreements(plan, budgets, pods), []);
+    const isRefused = fleet.findings.some(({ rule }) => rule !== "rollout-stuck");
+    const waits = pods.some(({ node }) => node === undefined);
+    assert.equal(waits, isRefused, "pods wait where the plan refuses the stack files, and nowhere else");
+  } finally {
+    await end();
+  }
+}
+
 describe("pods of any fleet, on nodes that give them as much room as the plan", function () {
   this.timeout(600_000);
   const undo = afterwards(this);
   let cluster: Cluster | undefined;
 
-  /** One site after another on the same control plane. */
-  async function isAsPlanned(context: Mocha.Context, fleet: FleetPlan, plan: SitePlan): Promise<void> {
-    if (cluster === undefined) {
-      const started = await startCluster(requireAllParts(context), settingsOf(plan));
-      undo(() => started.stop());
-      cluster = started;
-    }
-    const budgets = budget(fleet.footprint.topology, fleet.footprint.services);
-    const nodes = withPlannedRoom(nodesOf(plan), budgets, plan);
-    const end = await settle(cluster, { fleet, plan, root, nodes });
-    try {
-      const pods = await settled(cluster);
-      assert.deepEqual(disagreements(plan, budgets, pods), []);
-      const isRefused = fleet.findings.some(({ rule }) => rule !== "rollout-stuck");
-      const waits = pods.some(({ node }) => node === undefined);
-      assert.equal(waits, isRefused, "pods wait where the plan refuses the stack files, and nowhere else");
-    } finally {
-      await end();
-      await clear(cluster.api);
-    }
-  }
-
   for (const folder of isFull ? [...examples, ...validFixtures] : []) {
     const fleet = planned(folder);
     for (const plan of fleet.sites) {
       it(`are where it says: ${folder.slice(root.length + 1)}, ${plan.facts.name}`, async function () {
-        await isAsPlanned(this, fleet, plan);
+        const unknown = unknownCharts(plan, root);
+        if (unknown.length > 0) {
+          console.warn(`skipped: ISTHMUS_CHART_SOURCES does not have ${unknown.join(", ")}`);
+          this.skip();
+        }
+        // Each on a control plane of its own: their Services ask for the same ports, and their classes have the same names.
+        const own = await startCluster(requireAllParts(this), settingsOf(plan));
+        try {
+          await isAsPlanned(own, fleet, plan);
+        } finally {
+          await own.stop();
+        }
       });
     }
   }
@@ -91,7 +96,13 @@ describe("pods of any fleet, on nodes that give them as much room as the plan", 
         fleet.findings.filter(({ rule }) => !ofPlaces.includes(rule)),
         [],
       );
-      await isAsPlanned(this, fleet, plan);
+      if (cluster === undefined) {
+        const started = await startCluster(requireAllParts(this), settingsOf(plan));
+        undo(() => started.stop());
+        cluster = started;
+      }
+      await clear(cluster.api);
+      await isAsPlanned(cluster, fleet, plan);
     });
   }
 });

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { hashOf, podFragment, toMebibytes, toMillicores, type Aspect, type Workload } from "@isthmus/core";
+import { hashOf, podFragment, toMebibytes, toMillicores, unique, type Aspect, type Workload } from "@isthmus/core";
 import { factsOf, type BudgetFacts, type ObjectFacts, type ReleaseFacts } from "../../../cli/lib/charts/facts.ts";
 import { readKept } from "../../../cli/lib/charts/kept.ts";
 import { isOf } from "../../../cli/lib/charts/laws/pods-stated.ts";
@@ -7,7 +7,7 @@ import { valuesOfPlan } from "../../../cli/lib/charts/own-objects.ts";
 import type { PodFacts } from "../../../cli/lib/charts/pods.ts";
 import type { SitePlan } from "../../../plan/plans.ts";
 import type { PlacedRelease, ServicePlan } from "../../../plan/service-plans.ts";
-import { renderedObjects } from "./charts.ts";
+import { chartsAreAtHand, isAtHand, renderedObjects } from "./charts.ts";
 
 /** Pods that a release has, and their budgets. */
 export type ChartPods = Pick<ObjectFacts, "pods" | "budgets">;
@@ -18,7 +18,7 @@ export type ChartPods = Pick<ObjectFacts, "pods" | "budgets">;
  */
 export async function chartPodsOf(plan: SitePlan, root: string): Promise<readonly ChartPods[]> {
   const rendered = await renderedObjects(plan);
-  const kept = ["site-a", "site-b"].flatMap((site) => [...readKept(root, site).releases.values()]);
+  const kept = keptIn(root);
   return plan.services.flatMap((service) =>
     service.releases.map((release): ChartPods => {
       const objects = rendered?.get(release.name);
@@ -28,6 +28,20 @@ export async function chartPodsOf(plan: SitePlan, root: string): Promise<readonl
       return same ?? elsewhere(release, service, { plan, kept });
     }),
   );
+}
+
+const keptIn = (root: string): readonly ReleaseFacts[] =>
+  ["site-a", "site-b"].flatMap((site) => [...readKept(root, site).releases.values()]);
+
+/** Charts of a site whose pods cannot be known here. */
+export function unknownCharts({ services }: SitePlan, root: string): readonly string[] {
+  const kept = keptIn(root).map(({ chart }) => chart.name);
+  const names = services.flatMap(({ releases, footprint }) =>
+    releases
+      .map(({ chart }) => chart.name)
+      .filter((name) => !(chartsAreAtHand ? isAtHand(name) : kept.includes(name) || footprint.notStated !== undefined)),
+  );
+  return unique(names);
 }
 
 interface Known {

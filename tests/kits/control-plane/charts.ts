@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { Helm } from "../../../cli/lib/charts/helm.ts";
 import { readKept } from "../../../cli/lib/charts/kept.ts";
 import type { ReleaseFacts } from "../../../cli/lib/charts/facts.ts";
@@ -10,6 +12,9 @@ const sources = process.env["ISTHMUS_CHART_SOURCES"];
 
 /** Whether charts can be rendered here; else their objects are those that `facts/` keeps whole. */
 export const chartsAreAtHand = sources !== undefined;
+
+/** Whether one of them is. */
+export const isAtHand = (chart: string): boolean => sources !== undefined && existsSync(join(sources, chart));
 
 const renderer =
   sources === undefined ? undefined : new Renderer(sources, new Helm(process.env["ISTHMUS_HELM"] ?? "helm"));

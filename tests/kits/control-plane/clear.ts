@@ -13,6 +13,7 @@ const kinds = [
   ["v1", "Pod"],
   ["v1", "PersistentVolumeClaim"],
   ["v1", "PersistentVolume"],
+  ["storage.k8s.io/v1", "StorageClass"],
   ["v1", "Node"],
 ] as const;
 

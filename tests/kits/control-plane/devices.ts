@@ -1,4 +1,4 @@
-import { listAt, mapAt, type KubernetesObject } from "../../../cli/lib/charts/kubernetes.ts";
+import { listAt, mapAt, textsAt, type KubernetesObject } from "../../../cli/lib/charts/kubernetes.ts";
 import type { Api } from "./api.ts";
 
 /** What the apps' device plugins would tell the kubelets, as their arguments say, if every node had the device. */
@@ -16,4 +16,18 @@ export async function plugDevices(api: Api, objects: readonly KubernetesObject[]
   const capacity = Object.fromEntries(resources);
   for (const node of await api.list({ apiVersion: "v1", kind: "Node" }))
     await api.merge(node, { status: { capacity, allocatable: capacity } }, "/status");
+}
+
+/** k3s' class for NVIDIA's runtime (https://docs.k3s.io/advanced#nvidia-container-runtime), and one graphics card at each node that says it has one. */
+export async function plugGraphicsCards(api: Api): Promise<void> {
+  await api.apply({
+    apiVersion: "node.k8s.io/v1",
+    kind: "RuntimeClass",
+    metadata: { name: "nvidia" },
+    handler: "nvidia",
+  });
+  const capacity = { "nvidia.com/gpu": "1" };
+  for (const node of await api.list({ apiVersion: "v1", kind: "Node" }))
+    if (textsAt(node.metadata, "labels")["nvidia.com/gpu.present"] === "true")
+      await api.merge(node, { status: { capacity, allocatable: capacity } }, "/status");
 }

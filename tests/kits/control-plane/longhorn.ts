@@ -52,7 +52,10 @@ const tolerationsIn = (text: string): readonly Json[] =>
     });
 
 const isOpen = ({ taints }: Node, tolerations: readonly Json[]): boolean =>
-  taints.every(({ key, effect }) => tolerations.some((one) => one["key"] === key && one["effect"] === effect));
+  taints.every(
+    ({ key, effect }) =>
+      effect === "PreferNoSchedule" || tolerations.some((one) => one["key"] === key && one["effect"] === effect),
+  );
 
 const container = (name: string, amounts: Json): Json => ({
   name,

@@ -79,7 +79,8 @@ const tolerance = 1;
 
 /** What is otherwise in the cluster than the plan says, a line each. */
 export function disagreements(plan: SitePlan, budget: Budget, pods: readonly SeenPod[]): readonly string[] {
-  const staying = pods.filter(({ leaving }) => !leaving);
+  // Pods of jobs end; on a fake node they never would.
+  const staying = pods.filter(({ leaving, labels }) => !leaving && !("batch.kubernetes.io/job-name" in labels));
   const stated = statedOf(plan, staying);
   const known = new Set(stated.flatMap((one) => one.pods));
   const unschedulable = budget.sites.find(({ site }) => site === plan.facts.name)?.unschedulable ?? [];
@@ -108,7 +109,7 @@ function ofWorkload(
       .map(({ name, node }) => `${id}: ${name} is on ${node ?? ""}, where it may not be`),
     ...together(workload, placed, nodes).map((place) => `${id}: several are on ${place}, and are to keep apart`),
     ...pods
-      .filter(({ requests }) => differs(requests, workload))
+      .filter((pod) => differs(pod, workload, nodes))
       .map(
         ({ name, requests }) =>
           `${id}: ${name} asks for ${requests.memory} MiB and ${requests.cpu}m, not ${workload.requests.memory} and ${workload.requests.cpu}`,
@@ -172,14 +173,13 @@ const refusals: readonly (readonly [RegExp, string])[] = [
 const refusalsIn = (reason: string): readonly string[] =>
   refusals.flatMap(([pattern, refusal]) => (pattern.test(reason) ? [refusal] : []));
 
-/** Longhorn's instance manager asks for a share of its node's cores; the plan takes that of the largest node on each, which is never too little. */
-const isShare = ({ name, controller }: Workload): boolean => name === "instance-manager" && controller === "operator";
-
-function differs({ memory, cpu }: SeenPod["requests"], workload: Workload): boolean {
-  const beyond = cpu - toMillicores(workload.requests.cpu);
+function differs({ requests, node }: SeenPod, workload: Workload, nodes: readonly Node[]): boolean {
+  const cores = toMillicores(nodes.find(({ name }) => name === node)?.cpu ?? "0");
+  const { percentOfCores } = workload;
+  const cpu = percentOfCores === undefined ? toMillicores(workload.requests.cpu) : (cores * percentOfCores) / 100;
   return (
-    Math.abs(memory - toMebibytes(workload.requests.memory)) > tolerance ||
-    (isShare(workload) ? beyond : Math.abs(beyond)) > tolerance
+    Math.max(Math.abs(requests.memory - toMebibytes(workload.requests.memory)), Math.abs(requests.cpu - cpu)) >
+    tolerance
   );
 }
 
@@ -197,6 +197,12 @@ function together({ runsOn }: Workload, placed: readonly SeenPod[], nodes: reado
 /** What stands on a node in any case comes to what the plan takes from it, and all that is there to no more than it may have. */
 function ofNodes(plan: SitePlan, budget: Budget, stated: readonly Stated[]): string[] {
   const ofServer = requestsOfServer(plan);
+  // Which nodes are left without such a pod is a matter of who came first.
+  const isKeptOff = ({ workload: { members, runsOn }, pods }: Stated): boolean =>
+    "perNode" in members &&
+    runsOn.spread.some(({ required }) => required) &&
+    pods.some(({ node }) => node === undefined);
+  if (stated.some(isKeptOff)) return [];
   return budget.nodes
     .filter(({ site }) => site === plan.facts.name)
     .flatMap(({ node, role, fixed, capacity, reserved }) => {
@@ -205,13 +211,14 @@ function ofNodes(plan: SitePlan, budget: Budget, stated: readonly Stated[]): str
       const perNode = here(stated.filter(({ workload }) => "perNode" in workload.members));
       const host = role === "server" ? ofServer : { memory: 0, cpu: 0 };
       const all = here(stated);
-      const hasShare = stated.some(({ workload }) => isShare(workload));
+      // Not all that belongs on every node fits here: who gets there is a matter of who came first.
+      if (fixed.memory > capacity.memory - reserved.memory || fixed.cpu > capacity.cpu - reserved.cpu) return [];
       return (["memory", "cpu"] as const).flatMap((kind) => {
         const wanted = fixed[kind] - host[kind];
         const is = sum(perNode, kind);
         const room = capacity[kind] - reserved[kind] - host[kind];
         return [
-          ...((hasShare && kind === "cpu" ? is - wanted : Math.abs(is - wanted)) > tolerance * perNode.length
+          ...(Math.abs(is - wanted) > tolerance * perNode.length
             ? [`${node}: pods of every node ask for ${is} of ${kind}, and the plan takes ${wanted} for them`]
             : []),
           ...(sum(all, kind) > room

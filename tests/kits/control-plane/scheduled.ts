@@ -6,10 +6,11 @@ import { objectsOfPlan } from "../../../cli/lib/charts/own-objects.ts";
 import type { PodFacts } from "../../../cli/lib/charts/pods.ts";
 import type { FleetPlan, SitePlan } from "../../../plan/plans.ts";
 import type { Api } from "./api.ts";
+import { madeByCalico } from "./calico.ts";
 import { chartPodsOf, type ChartPods } from "./chart-pods.ts";
 import { startCluster, type Cluster } from "./cluster.ts";
 import { define, definitionsOf } from "./crds.ts";
-import { plugDevices } from "./devices.ts";
+import { plugDevices, plugGraphicsCards } from "./devices.ts";
 import { k3sPods } from "./k3s-pods.ts";
 import { madeByLonghorn } from "./longhorn.ts";
 import { nodesOf, register, type FakeNode } from "./nodes.ts";
@@ -17,7 +18,7 @@ import { seen, type SeenPod } from "./placement.ts";
 import type { ProgramFiles } from "./programs.ts";
 import { registeredObjects } from "./registered.ts";
 import { settingsOf } from "./site.ts";
-import { controllerOf } from "./templates.ts";
+import { controllerOf, withInjected } from "./templates.ts";
 import { claimOfVolume, claimsOfPod, classesOf, localPath, provision } from "./volumes.ts";
 
 export interface Clocks {
@@ -85,19 +86,34 @@ export async function settle(cluster: Cluster, asked: SiteAsked): Promise<() => 
     ...plan.services.map((service) => ofOperators(factsOf(objectsOfPlan(service), service.namespace))),
   ];
   const made = facts.flatMap(({ pods }) => pods.filter(stays).map(controllerOf));
-  const controllers = [...made, ...madeByLonghorn(plan), ...k3sPods];
+  const controllers = [...made, ...madeByLonghorn(plan), ...madeByCalico(plan), ...k3sPods];
   const budgets = facts.flatMap((one) => one.budgets.map(budgetOf));
   await define(api, definitionsOf(own));
   await register(api, asked.nodes ?? nodesOf(plan));
   await plugDevices(api, own);
+  await plugGraphicsCards(api);
   if (plan.facts.kubernetes.localStorage) await api.apply(localPath);
-  for (const object of own) await api.apply(object);
+  const applications = own.filter(makesPods).map(withInjected);
+  for (const object of own.filter((one) => !makesPods(one))) await api.apply(object);
   for (const { kind, metadata } of own) if (kind === "Namespace") await cluster.accountIn(metadata.name);
   const end = provision(api, classesOf(plan));
   for (const claim of claimsOf(controllers, plan)) await api.apply(claim);
-  for (const object of [...budgets, ...controllers]) await api.apply(object);
+  // In the order of a deployment, which the plan's budget counts on: what is on every node, the platform, then applications.
+  const waves = [
+    [...controllers, ...applications].filter(isOnEveryNode),
+    [...budgets, ...controllers.filter((one) => !isOnEveryNode(one))],
+    applications.filter((one) => !isOnEveryNode(one)),
+  ];
+  for (const wave of waves) {
+    await settled(cluster, 0);
+    for (const object of wave) await api.apply(object);
+  }
   return end;
 }
+
+const makesPods = ({ kind }: KubernetesObject): boolean =>
+  [...controllerKinds, "HorizontalPodAutoscaler"].includes(kind);
+const isOnEveryNode = ({ kind }: KubernetesObject): boolean => kind === "DaemonSet" || kind === "Pod";
 
 /** Of objects of ours, which are applied as they are, only what operators make of them is missing. */
 const ofOperators = ({ pods }: ObjectFacts): ChartPods => ({
@@ -127,10 +143,9 @@ function claimsOf(controllers: readonly KubernetesObject[], { services }: SitePl
       const name = textAt(volume, "persistentVolumeClaim", "claimName");
       const { namespace } = object.metadata;
       const store = services
-        .find((service) => service.namespace === namespace)
-        ?.footprint.workloads.find(
-          ({ controller, stores }) => controller === object.kind && stores !== undefined,
-        )?.stores;
+        .filter((service) => service.namespace === namespace)
+        .flatMap(({ footprint }) => footprint.workloads)
+        .find(({ controller, stores }) => controller === object.kind && stores !== undefined)?.stores;
       if (name === undefined || store === undefined) return [];
       const resources = { requests: { storage: store.size } };
       const spec = { accessModes: ["ReadWriteOnce"], resources, storageClassName: store.storageClass };
@@ -141,8 +156,8 @@ function claimsOf(controllers: readonly KubernetesObject[], { services }: SitePl
 
 const controllerKinds = ["Deployment", "StatefulSet", "DaemonSet"];
 
-/** Waits until whatever pods there are have a node or a reason, and nothing changes any more. */
-export async function settled(cluster: Cluster): Promise<readonly SeenPod[]> {
+/** Waits until whatever pods there are have a node or a reason, and nothing has changed for `quiet` milliseconds. */
+export async function settled(cluster: Cluster, quiet = 3_000): Promise<readonly SeenPod[]> {
   const deadline = Date.now() + 120_000;
   let before = "";
   let since = Date.now();
@@ -155,7 +170,7 @@ export async function settled(cluster: Cluster): Promise<readonly SeenPod[]> {
     const now = pods.map(({ name, node, because, leaving }) => `${name} ${node ?? typeof because} ${leaving}`).join();
     if (now !== before || undecided.length + incomplete.length > 0) since = Date.now();
     before = now;
-    if (Date.now() - since > 3_000) return pods;
+    if (undecided.length + incomplete.length === 0 && Date.now() - since >= quiet) return pods;
     if (Date.now() > deadline) {
       const names = undecided.map(({ name }) => name);
       throw new Error(`still changing: ${[...names, ...incomplete].join(", ") || now}`);

@@ -1,4 +1,5 @@
-import type { Json, KubernetesObject } from "../../../cli/lib/charts/kubernetes.ts";
+import { injectedInto } from "../../../cli/lib/charts/injected.ts";
+import { listAt, mapAt, textsAt, type Json, type KubernetesObject } from "../../../cli/lib/charts/kubernetes.ts";
 import type { ContainerFacts } from "../../../cli/lib/charts/container-facts.ts";
 import type { PodFacts } from "../../../cli/lib/charts/pods.ts";
 
@@ -27,6 +28,15 @@ export function controllerOf(pods: PodFacts): KubernetesObject {
     metadata: { name, namespace },
     spec: { selector, template, ...ofKind },
   };
+}
+
+/** An object whose pods have what webhooks would add to them, as none runs here. */
+export function withInjected(object: KubernetesObject): KubernetesObject {
+  const template = mapAt(object, "spec", "template");
+  const added = injectedInto(textsAt(template, "metadata", "annotations")).map((one) => container(one, "restricted"));
+  if (added.length === 0) return object;
+  const spec = { ...mapAt(template, "spec"), containers: [...listAt(template, "spec", "containers"), ...added] };
+  return { ...object, spec: { ...mapAt(object, "spec"), template: { ...template, spec } } };
 }
 
 const claimTemplate = ({ name, size, storageClass }: PodFacts["claims"][number]): Json => ({

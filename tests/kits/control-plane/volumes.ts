@@ -7,8 +7,13 @@ import type { Api } from "./api.ts";
 import { attachOnce, volumeDriver } from "./attach.ts";
 import { waitsForVolumes } from "./stages.ts";
 
-/** StorageClasses of a site, as its plan states them. */
-export const classesOf = ({ facts, services }: SitePlan): readonly StorageClassFacts[] => [
+type VolumeClass = Pick<StorageClassFacts, "name"> & Partial<Pick<StorageClassFacts, "path" | "follows">>;
+
+/** StorageClasses of a site, as its plan states them, and those of NFS shares, which a chart makes of its values. */
+export const classesOf = ({ facts, services }: SitePlan): readonly VolumeClass[] => [
+  ...services
+    .flatMap(({ releases }) => releases.flatMap(({ values }) => listAt(values, "storageClasses")))
+    .map(({ name }) => ({ name: String(name) })),
   ...services.flatMap(({ footprint }) => footprint.storageClasses ?? []),
   ...(facts.kubernetes.localStorage ? [localPathClass(facts.topology)] : []),
 ];
@@ -28,7 +33,7 @@ export const localPath: KubernetesObject = {
  * scheduler chose, and is reached from there alone.
  * @returns ends it
  */
-export function provision(api: Api, classes: readonly StorageClassFacts[]): () => Promise<void> {
+export function provision(api: Api, classes: readonly VolumeClass[]): () => Promise<void> {
   const stop = new AbortController();
   const running = (async () => {
     while (!stop.signal.aborted) {
@@ -43,7 +48,7 @@ export function provision(api: Api, classes: readonly StorageClassFacts[]): () =
   };
 }
 
-async function provisionOnce(api: Api, classes: readonly StorageClassFacts[]): Promise<void> {
+async function provisionOnce(api: Api, classes: readonly VolumeClass[]): Promise<void> {
   const claims = await api.list({ apiVersion: "v1", kind: "PersistentVolumeClaim" });
   const volumes = await api.list({ apiVersion: "v1", kind: "PersistentVolume" });
   const taken = new Set(volumes.map(({ metadata }) => metadata.name));
@@ -58,7 +63,7 @@ async function provisionOnce(api: Api, classes: readonly StorageClassFacts[]): P
   }
 }
 
-function volume(claim: KubernetesObject, { name, path, follows }: StorageClassFacts, node: string | undefined): object {
+function volume(claim: KubernetesObject, { name, path, follows }: VolumeClass, node: string | undefined): object {
   const { name: claimName, namespace } = claim.metadata;
   const uid = textAt(claim.metadata, "uid") ?? "";
   const here = { key: "kubernetes.io/hostname", operator: "In", values: [node] };
@@ -68,7 +73,7 @@ function volume(claim: KubernetesObject, { name, path, follows }: StorageClassFa
     metadata: { name: `pv-${uid}` },
     spec: {
       storageClassName: name,
-      accessModes: ["ReadWriteOnce"],
+      accessModes: mapAt(claim, "spec")["accessModes"],
       capacity: mapAt(claim, "spec", "resources", "requests"),
       persistentVolumeReclaimPolicy: "Retain",
       claimRef: { apiVersion: "v1", kind: "PersistentVolumeClaim", name: claimName, namespace, uid },

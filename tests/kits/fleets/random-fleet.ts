@@ -87,7 +87,7 @@ function siteOf(site: Site): object {
         arm64: { binary: checksum },
       },
       api: { kind: "kube-vip", address: "10.0.20.5" },
-      disable: ["servicelb", "traefik", ...(site.platform >= 2 ? ["local-storage"] : [])],
+      disable: ["servicelb", "traefik", ...(site.platform >= 2 && openNodes(site) > 0 ? ["local-storage"] : [])],
       clusterCidr: "10.42.0.0/16",
       serviceCidr: "10.43.0.0/16",
     },
@@ -129,7 +129,17 @@ const hypervisors = {
   },
 };
 
-function servicesOf({ platform, replicas, applications }: Site): object {
+/** Nodes that keep no pod away. */
+const openNodes = ({ machines, servers, workloadsOnServers }: Site): number =>
+  machines.filter(({ taint }, place) =>
+    place < servers ? workloadsOnServers || machines.length === servers : !/:No/.test(taint ?? ""),
+  ).length;
+
+function servicesOf(site: Site): object {
+  const { replicas, applications } = site;
+  // Longhorn and Vault refuse by themselves what has too few nodes, and then make nothing that a scheduler could be asked about.
+  const copies = Math.min(replicas, openNodes(site));
+  const platform = copies === 0 ? Math.min(site.platform, 1) : site.platform;
   const name = (of: string): string => `${of}.home.home.arpa`;
   const levels = [
     { metallb: {} },
@@ -143,14 +153,14 @@ function servicesOf({ platform, replicas, applications }: Site): object {
         replicas,
       },
     },
-    { longhorn: { replicas } },
+    { longhorn: { replicas: copies } },
     { "cloudnative-pg": { clusters: { main: { instances: replicas, backup: { none: "a test" } } } } },
     {
       monitoring: { grafana: { hostName: name("grafana") }, replicas: Math.min(2, replicas) },
       vault: {
         reach: { pool: "private", address: "10.0.20.201" },
         hostName: name("vault"),
-        voters: replicas === 1 ? 1 : 3,
+        voters: replicas > 1 && openNodes(site) >= 3 ? 3 : 1,
       },
     },
   ];
