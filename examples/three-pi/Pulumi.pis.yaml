@@ -23,6 +23,8 @@ config:
         role: server
         address: 10.0.0.13
         labels: { storage: true, storage-type: hdd, postgres: true }
+        # Photos and their database can run nowhere else: other pods go to the other two first.
+        taints: [reserved:PreferNoSchedule]
         machine:
           board: raspberry-pi-5-8gb
           hostKey: *key

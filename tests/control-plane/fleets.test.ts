@@ -56,6 +56,8 @@ async function isAsPlanned(cluster: Cluster, fleet: FleetPlan, plan: SitePlan): 
     assert.deepEqual(disagreements(plan, budgets, pods), []);
     const isRefused = fleet.findings.some(({ rule }) => rule !== "rollout-stuck");
     const waits = pods.some(({ node }) => node === undefined);
+    const mayWait = budgets.sites.some(({ crowdedOut }) => crowdedOut !== undefined);
+    if (mayWait && !isRefused) return;
     assert.equal(waits, isRefused, "pods wait where the plan refuses the stack files, and nowhere else");
   } finally {
     await end();
@@ -71,6 +73,10 @@ describe("pods of any fleet, on nodes that give them as much room as the plan", 
     const fleet = planned(folder);
     for (const plan of fleet.sites) {
       it(`are where it says: ${folder.slice(root.length + 1)}, ${plan.facts.name}`, async function () {
+        assert.deepEqual(
+          budget(fleet.footprint.topology, fleet.footprint.services).sites.flatMap(({ crowdedOut = [] }) => crowdedOut),
+          [],
+        );
         const unknown = unknownCharts(plan, root);
         if (unknown.length > 0) {
           console.warn(`skipped: ISTHMUS_CHART_SOURCES does not have ${unknown.join(", ")}`);

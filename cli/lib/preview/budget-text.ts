@@ -40,6 +40,7 @@ export function diskTable(disks: Budgets["disks"], style: Pick<Style, "columns">
 export function roomWarnings(budgets: Budgets, plan: SitePlan | undefined): string[] {
   const { notStated } = budgets.volumes;
   return [
+    ...crowding(budgets),
     ...budgetWarnings(budgets),
     ...lostCopies(budgets, plan),
     ...(notStated.length === 0 ? [] : [notJudged(notStated)]),
@@ -123,6 +124,13 @@ const notJudged = (nodes: readonly string[]): string =>
   `Not checked: the size of the disk for volumes is not stated for ${nodes.join(", ")} (disk, or data.size).`;
 
 const bar = (share: number): string => "█".repeat(Math.min(10, Math.round(share * 10))).padEnd(10, "░");
+
+/** The scheduler spreads pods as they come, and does not look ahead. */
+const crowding = ({ site: { crowdedOut = [] } }: Pick<Budgets, "site">): string[] =>
+  crowdedOut.map(
+    ({ service, workload, nodes }) =>
+      `${instanceOf(service)}'s ${workload} may find no room: pods that could run elsewhere may fill ${nodes.length === 1 ? "" : "each of "}${nodes.slice(0, 3).join(", ")}${nodes.length > 3 ? " and the others" : ""} first. Keep a node for it with \`nodes.NAME.taints: [reserved:PreferNoSchedule]\`.`,
+  );
 
 /** Who finds no other node without a host, and why; once for all hosts of which the same is true. */
 function budgetWarnings({ site }: Pick<Budgets, "site">): string[] {

@@ -33,6 +33,10 @@ const siteBudget = z.strictObject({
   allocatable: amount.describe("What pods and the control plane may request."),
   requested: amount.describe("What they request."),
   unschedulable: z.array(unschedulable).describe("Members that fit on no node while nothing is lost."),
+  crowdedOut: z
+    .array(z.strictObject({ service: serviceName, workload: workloadName, nodes: list("The nodes that may have it.") }))
+    .optional()
+    .describe("Workloads that may find no room although there is enough, because others may take it first."),
   afterLossOf: z
     .array(
       z.strictObject({

@@ -118,7 +118,23 @@ describe("the budget", () => {
       sample.service("a/large", sample.workload({ requests: { memory: "5Gi", cpu: "1" }, runsOn: onAgents })),
       sample.service("a/pinned", sample.workload({ requests: { memory: "4Gi", cpu: "1" }, runsOn: onOne })),
     ];
-    assert.deepEqual(budget({ sites: [named] }, services).sites[0]?.unschedulable, []);
+    const [{ unschedulable, crowdedOut } = {}] = budget({ sites: [named] }, services).sites;
+    assert.deepEqual(unschedulable, []);
+    // The scheduler may well give the large one that node.
+    assert.deepEqual(crowdedOut, [{ service: "a/pinned", workload: "main", nodes: ["one"] }]);
+    const taints = [{ key: "reserved", effect: "PreferNoSchedule" }] as const;
+    const reserved = sample.site(
+      "a",
+      named.nodes.map((node) => (node.name === "one" ? { ...node, taints } : node)),
+    );
+    assert.equal(budget({ sites: [reserved] }, services).sites[0]?.crowdedOut, undefined);
+  });
+
+  it("does not fill one node's memory where others need its cores", () => {
+    const some = (members: number, memory: "2Gi" | "3Gi", cpu: "10m" | "3") =>
+      sample.workload({ members: { perSite: { a: members } }, requests: { memory, cpu }, runsOn: onAgents });
+    const services = [sample.service("a/large", some(2, "3Gi", "10m")), sample.service("a/busy", some(2, "2Gi", "3"))];
+    assert.deepEqual(budget({ sites: [labelled] }, services).sites[0]?.unschedulable, []);
   });
 
   it("has one pod on each host of what is to be on every node and keeps hosts apart", () => {

@@ -7,6 +7,7 @@ import { whyNoNode } from "../model/refusal.ts";
 import {
   allocatableOf,
   capacityOf,
+  crowdedOut,
   fitOf,
   freeRoom,
   isFixed,
@@ -49,6 +50,13 @@ export interface Unschedulable {
   readonly why: string;
 }
 
+export interface CrowdedOut {
+  readonly service: string;
+  readonly workload: string;
+  /** The nodes that may have it. */
+  readonly nodes: readonly string[];
+}
+
 export interface SiteBudget {
   readonly site: string;
   readonly capacity: Amount;
@@ -57,6 +65,8 @@ export interface SiteBudget {
   readonly requested: Amount;
   /** Who finds no node while nothing is lost. */
   readonly unschedulable: readonly Unschedulable[];
+  /** Who may find no room although there is enough, because others may take it first. Absent: nobody. */
+  readonly crowdedOut?: readonly CrowdedOut[] | undefined;
   /** For each physical host: who finds no node when it is lost, but those whose disk is on it. Empty: all fits. */
   readonly afterLossOf: readonly { readonly host: string; readonly unschedulable: readonly Unschedulable[] }[];
 }
@@ -113,17 +123,26 @@ function siteBudget(index: FleetIndex, site: SiteTopology, classOf: ReturnType<t
     known.set(key, unschedulable);
     return { host, unschedulable };
   });
+  const withoutRoom = unschedulableOn(index, site.nodes, { loads, movingOnly: false });
+  const crowded = withoutRoom.length > 0 ? [] : crowdedAt(index, site, loads);
   return {
     site: site.name,
     capacity: sum(site.nodes.map(capacityOf)),
     allocatable: sum(site.nodes.map(allocatableOf)),
     requested: sum(loads.map(requestedBy)),
-    unschedulable: [
-      ...neverPlaced(index, site.name),
-      ...unschedulableOn(index, site.nodes, { loads, movingOnly: false }),
-    ],
+    unschedulable: [...neverPlaced(index, site.name), ...withoutRoom],
+    ...(crowded.length === 0 ? {} : { crowdedOut: crowded }),
     afterLossOf,
   };
+}
+
+function crowdedAt(index: FleetIndex, { nodes }: SiteTopology, loads: readonly Load[]): CrowdedOut[] {
+  const movable = loads.filter((load) => !isFixed(load.workload));
+  return crowdedOut(freeRoom(nodes, loads), movable).map((load) => ({
+    service: serviceOf(index, load),
+    workload: load.workload.workload.name,
+    nodes: load.group.eligible.map(({ name }) => name),
+  }));
 }
 
 const requestedBy = ({ workload, group, members }: Load): Amount =>

@@ -128,14 +128,53 @@ export function firstFit(free: Map<Node, Amount>, loads: readonly Load[]): Fit[]
   });
 }
 
-/** The same; where that leaves somebody out, once more with those first who have the fewest nodes to choose from. */
+/** The same, unless that leaves somebody out and all find room where they are spread, those with the fewest nodes to choose from first. */
 export function fitOf(free: ReadonlyMap<Node, Amount>, loads: readonly Load[]): Fit[] {
-  const asGiven = firstFit(new Map(free), loads);
-  if (allFit(loads, asGiven)) return asGiven;
-  const choice = ({ workload, group, members }: Load): number =>
-    group.eligible.filter((node) => free.has(node)).length - (workload.apart === "anywhere" ? 1 : members);
-  const choosiest = loads.toSorted((a, b) => choice(a) - choice(b));
-  return allFit(choosiest, firstFit(new Map(free), choosiest)) ? loads.map(({ members }) => ({ members })) : asGiven;
+  const packed = firstFit(new Map(free), loads);
+  if (allFit(loads, packed) || leftOut(free, byChoice(free, loads)).length > 0) return packed;
+  return loads.map(({ members }) => ({ members }));
+}
+
+/** Who finds no room although there is enough, if those with the most nodes to choose from come first: nobody moves a pod that runs. */
+export const crowdedOut = (free: ReadonlyMap<Node, Amount>, loads: readonly Load[]): readonly Load[] =>
+  leftOut(free, byChoice(free, loads).toReversed());
+
+function byChoice(free: ReadonlyMap<Node, Amount>, loads: readonly Load[]): readonly Load[] {
+  const choice = ({ workload, group, members }: Load): number => {
+    const request = requestsOf(workload);
+    const open = group.eligible.filter((node) => hasRoom(free.get(node), request));
+    return open.length - (workload.apart === "anywhere" ? 1 : members);
+  };
+  const choices = new Map(loads.map((load) => [load, choice(load)]));
+  return loads.toSorted((a, b) => (choices.get(a) ?? 0) - (choices.get(b) ?? 0));
+}
+
+function leftOut(free: ReadonlyMap<Node, Amount>, loads: readonly Load[]): readonly Load[] {
+  const left = new Map(free);
+  return loads.filter((load) => !spread(left, load));
+}
+
+/**
+ * Gives each member the emptiest node, as the scheduler does, and one that prefers to be left alone last (LeastAllocated and TaintToleration:
+ * https://kubernetes.io/docs/reference/scheduling/config/#scheduling-plugins). Whether all found one.
+ */
+function spread(free: Map<Node, Amount>, { workload, group, members }: Load): boolean {
+  const [request, { apart }] = [requestsOf(workload), workload];
+  const score = (node: Node): number => {
+    const [left, all] = [minus(free.get(node) ?? request, request), allocatableOf(node)];
+    const isAvoided = node.taints.some(({ effect }) => effect === "PreferNoSchedule");
+    return left.memory / all.memory + left.cpu / all.cpu - (isAvoided ? 2 : 0);
+  };
+  let open = group.eligible.map((node) => ({ node, score: score(node) }));
+  for (let member = 0; member < members; member += 1) {
+    open = open.filter(({ node }) => hasRoom(free.get(node), request));
+    if (open.length === 0) return false;
+    const chosen = open.reduce((best, one) => (one.score > best.score ? one : best));
+    take(free, chosen.node, request);
+    chosen.score = score(chosen.node);
+    if (apart !== "anywhere") open = open.filter(({ node }) => domainOf(node, apart) !== domainOf(chosen.node, apart));
+  }
+  return true;
 }
 
 const allFit = (loads: readonly Load[], fits: readonly Fit[]): boolean =>

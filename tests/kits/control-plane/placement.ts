@@ -83,9 +83,10 @@ export function disagreements(plan: SitePlan, budget: Budget, pods: readonly See
   const staying = pods.filter(({ leaving, labels }) => !leaving && !("batch.kubernetes.io/job-name" in labels));
   const stated = statedOf(plan, staying);
   const known = new Set(stated.flatMap((one) => one.pods));
-  const unschedulable = budget.sites.find(({ site }) => site === plan.facts.name)?.unschedulable ?? [];
+  const { unschedulable = [], crowdedOut } = budget.sites.find(({ site }) => site === plan.facts.name) ?? {};
+  const isTight = crowdedOut !== undefined || unschedulable.some(({ because }) => because === "no room");
   return [
-    ...stated.flatMap((one) => ofWorkload(one, plan, unschedulable)),
+    ...stated.flatMap((one) => ofWorkload(one, plan, { unschedulable, isTight })),
     ...ofRoom(staying, unschedulable),
     ...staying
       .filter((pod) => !known.has(pod) && pod.namespace !== "kube-system")
@@ -97,13 +98,13 @@ export function disagreements(plan: SitePlan, budget: Budget, pods: readonly See
 function ofWorkload(
   { id, workload, pods }: Stated,
   { facts }: SitePlan,
-  unschedulable: readonly Unschedulable[],
+  told: Pick<Told, "unschedulable" | "isTight">,
 ): string[] {
   const { nodes } = facts.topology;
   const may = new Set(nodes.filter((node) => mayRunOn(workload, node)).map(({ name }) => name));
   const placed = pods.filter(({ node }) => node !== undefined);
   return [
-    ...ofNumber({ id, workload, pods }, { site: facts.name, open: may.size, unschedulable }),
+    ...ofNumber({ id, workload, pods }, { site: facts.name, open: may.size, ...told }),
     ...placed
       .filter(({ node = "" }) => !may.has(node))
       .map(({ name, node }) => `${id}: ${name} is on ${node ?? ""}, where it may not be`),
@@ -122,13 +123,15 @@ interface Told {
   /** Nodes that may have it. */
   readonly open: number;
   readonly unschedulable: readonly Unschedulable[];
+  /** The plan has no room for somebody, or warns that somebody may find none. */
+  readonly isTight: boolean;
 }
 
 /**
  * As many have a node as the plan says, and the others wait for its reason. Who finds no room where some do not is a matter of who came
  * first: then anybody may wait for that.
  */
-function ofNumber({ id, workload, pods }: Stated, { site, open, unschedulable }: Told): string[] {
+function ofNumber({ id, workload, pods }: Stated, { site, open, unschedulable, isTight }: Told): string[] {
   const placed = pods.filter(({ node }) => node !== undefined).length;
   const reasons = pods.filter(({ node }) => node === undefined).map(({ because = "nothing is said of it" }) => because);
   const own = unschedulable.filter(
@@ -136,7 +139,7 @@ function ofNumber({ id, workload, pods }: Stated, { site, open, unschedulable }:
   );
   const never = own.filter(({ because }) => because === "no node may have it");
   const expected = (membersAt(workload, site) ?? open) - never.reduce((sum, { members }) => sum + members, 0);
-  const isCrowded = unschedulable.some(({ because }) => because === "no room") && reasons.some(lacksRoom);
+  const isCrowded = isTight && reasons.some(lacksRoom);
   if (placed !== expected && !(isCrowded && placed < expected))
     return [
       `${id}: ${placed} of ${expected} are on nodes${reasons.length === 0 ? "" : `: ${unique(reasons).join("; ")}`}`,

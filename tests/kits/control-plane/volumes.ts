@@ -9,11 +9,14 @@ import { waitsForVolumes } from "./stages.ts";
 
 type VolumeClass = Pick<StorageClassFacts, "name"> & Partial<Pick<StorageClassFacts, "path" | "follows">>;
 
-/** StorageClasses of a site, as its plan states them, and those of NFS shares, which a chart makes of its values. */
+/** StorageClasses of a site, as its plan states them, and those of shared volumes, which a chart or somebody else makes. */
 export const classesOf = ({ facts, services }: SitePlan): readonly VolumeClass[] => [
-  ...services
-    .flatMap(({ releases }) => releases.flatMap(({ values }) => listAt(values, "storageClasses")))
-    .map(({ name }) => ({ name: String(name) })),
+  ...services.flatMap(({ releases, offers }) =>
+    [
+      ...releases.flatMap(({ values }) => listAt(values, "storageClasses").map(({ name }) => String(name))),
+      ...(offers.sharedVolumes === undefined ? [] : [offers.sharedVolumes.storageClass]),
+    ].map((name) => ({ name })),
+  ),
   ...services.flatMap(({ footprint }) => footprint.storageClasses ?? []),
   ...(facts.kubernetes.localStorage ? [localPathClass(facts.topology)] : []),
 ];
