@@ -1,5 +1,5 @@
 import { isUnknown, onceEach, revealed } from "@isthmus/core";
-import { kubernetesKind, recordAt, recordsAt, textAt, type PolicyResource } from "../resource.ts";
+import { clusterType, kubernetesKind, recordAt, recordsAt, textAt, type PolicyResource } from "../resource.ts";
 import { firstUnknown, nodesOf } from "../walk.ts";
 
 /** The version of k3s that a resource brings to nodes. */
@@ -15,7 +15,7 @@ export interface BroughtVersion {
 /** Of a cluster of Isthmus, a plan of k3s' upgrade controller, or a command that runs k3s' installer. */
 export const versionBrought = onceEach((resource: PolicyResource): BroughtVersion | undefined => {
   const { type, props } = resource;
-  if (type === "isthmus:k3s:Cluster") return brought(versionIn(props["settings"]), "server", "kubernetes.version");
+  if (type === clusterType) return brought(versionIn(props["settings"]), "server", "kubernetes.version");
   if (type.startsWith("kubernetes:upgrade.cattle.io/") && kubernetesKind(resource) === "Plan") return planned(resource);
   return type.startsWith("command:") ? installed(resource) : undefined;
 });

@@ -33,9 +33,10 @@ export function verificationsOf(resource: PolicyResource, stack: StackView): rea
   });
 }
 
+const isFlag = (value: unknown): boolean => typeof value === "string" && value.startsWith("--");
 const maySwitch = (node: Node): boolean =>
   typeof node.value !== "object" &&
-  (isUnknown(node.value) || String(node.value).startsWith("--") || meansOff(keyOf(node)) !== undefined);
+  (isUnknown(node.value) || isFlag(node.value) || meansOff(keyOf(node)) !== undefined);
 
 /** An argument or a variable that may be such a switch. */
 const inList = /(args|command|env)\[\d+\]$/i;

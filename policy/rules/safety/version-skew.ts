@@ -1,4 +1,4 @@
-import { subject } from "../../resource.ts";
+import { clusterType, subject } from "../../resource.ts";
 import { defineRule, fail, notApplicable, unknown, type Outcome } from "../../rule.ts";
 import type { StackView } from "../../stack-view.ts";
 import { minorOf, versionBrought, type BroughtVersion } from "../../subjects/k3s-versions.ts";
@@ -34,6 +34,6 @@ const tooFar = (problem: string, { key }: BroughtVersion): Outcome =>
 
 /** Minor versions that servers of the stack are to run. */
 const minorsOfServers = (stack: StackView): readonly number[] =>
-  [...["isthmus:k3s:Cluster", "command:remote:Command"].flatMap(stack.ofType), ...stack.ofKind("Plan")]
+  [...[clusterType, "command:remote:Command"].flatMap(stack.ofType), ...stack.ofKind("Plan")]
     .map(versionBrought)
     .flatMap((found) => (found?.of === "server" ? (minorOf(found.version) ?? []) : []));

@@ -1,5 +1,5 @@
 import { below, isUnknown } from "@isthmus/core";
-import { listAt, recordAt, subject } from "../../resource.ts";
+import { clusterType, listAt, recordAt, subject } from "../../resource.ts";
 import { defineRule, fail, unknown, type Outcome } from "../../rule.ts";
 import { sourceOf } from "../../stack-view.ts";
 
@@ -13,7 +13,7 @@ export const clusterHardened = defineRule({
   docs: "https://docs.k3s.io/security/hardening-guide",
   scope: "resource",
   searches: ["settings.hardening"],
-  applies: ({ type }) => type === "isthmus:k3s:Cluster",
+  applies: ({ type }) => type === clusterType,
   check: (resource, { stack }) => {
     const hardening = recordAt(resource.props, "settings", "hardening");
     const site = sourceOf(resource, stack);

@@ -1,10 +1,9 @@
 import { below, isUnknown } from "@isthmus/core";
-import { recordAt, type PolicyResource } from "../../resource.ts";
+import { clusterType, recordAt, type PolicyResource } from "../../resource.ts";
 import { defineRule, fail, notApplicable, unknown, type Outcome } from "../../rule.ts";
 import { sourceOf, type StackView } from "../../stack-view.ts";
 import { commandsOf } from "../../subjects/inputs.ts";
 
-const clusterType = "isthmus:k3s:Cluster";
 const byInstaller = /\bget\.k3s\.io\b|\bk3s\s+server\b/;
 /** An agent keeps no Secrets: https://docs.k3s.io/reference/env-variables */
 const ofAgents = /\bK3S_URL=|\bk3s\s+agent\b|-\s+agent\b/;

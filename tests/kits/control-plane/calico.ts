@@ -8,7 +8,8 @@ import type { SitePlan } from "../../../plan/plans.ts";
 export function madeByCalico({ services, facts }: SitePlan): readonly KubernetesObject[] {
   const release = services.flatMap(({ releases }) => releases).find(({ chart }) => chart.name === "tigera-operator");
   if (release === undefined) return [];
-  const made = (kind: string, name: string, override: string, own: { spec?: Json; pod?: Json }): KubernetesObject => {
+  const made = (name: string, override: string, own: { spec?: Json; pod?: Json }): KubernetesObject => {
+    const kind = override.endsWith("DaemonSet") ? "DaemonSet" : "Deployment";
     const given = mapAt(release.values, "installation", override, "spec", "template", "spec");
     const [container] = given["containers"] as readonly Json[];
     const labels = { "k8s-app": name };
@@ -22,8 +23,8 @@ export function madeByCalico({ services, facts }: SitePlan): readonly Kubernetes
   const term = { labelSelector: { matchLabels: { "k8s-app": "calico-typha" } }, topologyKey: "kubernetes.io/hostname" };
   const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
   return [
-    made("DaemonSet", "calico-node", "calicoNodeDaemonSet", { pod: { tolerations: [{ operator: "Exists" }] } }),
-    made("Deployment", "calico-typha", "typhaDeployment", { spec: { replicas: typhas }, pod: { affinity } }),
-    made("Deployment", "calico-kube-controllers", "calicoKubeControllersDeployment", {}),
+    made("calico-node", "calicoNodeDaemonSet", { pod: { tolerations: [{ operator: "Exists" }] } }),
+    made("calico-typha", "typhaDeployment", { spec: { replicas: typhas }, pod: { affinity } }),
+    made("calico-kube-controllers", "calicoKubeControllersDeployment", {}),
   ];
 }
