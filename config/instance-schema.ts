@@ -1,4 +1,4 @@
-import { capabilityNames, labelsShape, taintShape, type CapabilityName } from "@isthmus/core";
+import { capabilityNames, labelsShape, priorities, taintShape, type CapabilityName } from "@isthmus/core";
 import { z } from "zod";
 import { name } from "./shapes.ts";
 
@@ -42,6 +42,12 @@ export const instanceSchema = z.strictObject({
       "Who may connect to its pods, beside services that use it: namespaces of what you apply yourself, such as [photos], or anybody. Default: nobody; of an application of your own that brings a chart, routes or objects of operators, anybody.",
     ),
   placement: placement.prefault({}).describe("On which nodes its pods run, beside what the service itself asks for."),
+  priority: z
+    .enum(priorities)
+    .optional()
+    .describe(
+      "Which pods a node that runs short evicts last, and which get free room first. Another one restarts its pods. Default: that of its service; normal for applications.",
+    ),
   values: z
     .record(name, z.record(z.string(), z.unknown()))
     .default({})

@@ -30,6 +30,7 @@ import { claimedOf } from "./claimed.ts";
 import { needsOf, type PlannedProvider } from "./needs.ts";
 import { choicesWithoutEffect, onChosenNodes } from "./chosen-nodes.ts";
 import { withFurtherValues } from "./further-values.ts";
+import { priorityWithoutEffect, withPriority } from "./priorities.ts";
 import { renderPods, type RenderedPods } from "./render-pods.ts";
 
 /** A release with everything that placement says in its values. */
@@ -167,7 +168,7 @@ function withoutParts(
     instance,
     service: service.name,
     namespace,
-    footprint: onChosenNodes(service.footprint(context), configured),
+    footprint: withPriority(onChosenNodes(service.footprint(context), configured), configured),
     claims: lookUp(claims, instance, "instance"),
     partOfK3s: (service.broughtByK3s ?? service.installedByK3s) !== undefined,
     admits: configured.admit,
@@ -191,7 +192,11 @@ function render(
   const { releases, objects } = renderPods(service, context, footprint.workloads);
   const further = withFurtherValues(releases.map(toRelease(from)), configured);
   const decided = [...further.releases, ...objects.map(({ plan }) => ({ leftToChart: leftToChart(plan.pods ?? {}) }))];
-  const findings = [...further.findings, ...choicesWithoutEffect(decided, footprint, configured)];
+  const findings = [
+    ...further.findings,
+    ...choicesWithoutEffect(decided, footprint, configured),
+    ...priorityWithoutEffect({ releases, objects }, configured),
+  ];
   const parts = {
     privileges: service.privileges?.(context) ?? {},
     releases: further.releases,

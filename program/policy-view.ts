@@ -1,13 +1,14 @@
 import { toldOfCluster } from "@isthmus/k3s";
 import { clusterType, serviceType, siteType, type PolicyResource, type Props } from "../policy/resource.ts";
 import type { SitePlan } from "../plan/plans.ts";
+import { priorityClassesOf } from "../plan/priorities.ts";
 import { isRegistered, type ServicePlan } from "../plan/service-plans.ts";
 import { serviceArgs, siteArgs } from "./component-args.ts";
 import { declaredManifest } from "./declared.ts";
 import { writtenByUs } from "./field-manager.ts";
 import type { ObjectArgs } from "./objects.ts";
 import { readable } from "./readable.ts";
-import { registeredAs } from "./registered-as.ts";
+import { priorityResourceName, registeredAs } from "./registered-as.ts";
 import { resolve } from "./resolve.ts";
 
 /** As Pulumi.yaml names it. */
@@ -31,7 +32,12 @@ export function policyView(plan: SitePlan): readonly PolicyResource[] {
   );
   const services = plan.services.filter(isRegistered);
   const components = new Map(services.map((service) => [service.instance, componentOf(service, site)]));
-  return [site, cluster, ...services.flatMap((service) => ofService(service, name, components))];
+  const classes = priorityClassesOf(services).map((manifest) => {
+    const props = { ...manifest, metadata: writtenByUs({ name: manifest.metadata.name }) };
+    const type = `kubernetes:${manifest.apiVersion}:${manifest.kind}`;
+    return named(name, { type, name: priorityResourceName(manifest), props }, site);
+  });
+  return [site, cluster, ...classes, ...services.flatMap((service) => ofService(service, name, components))];
 }
 
 interface Registered {

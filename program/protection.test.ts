@@ -58,10 +58,12 @@ describe("a site of the default stacks", function () {
     ]);
   });
 
-  it("puts nothing on the cluster before its last agent joined", () => {
+  it("puts nothing on the cluster before its last agent joined, and no pod before its PriorityClass", () => {
     for (const [name, dependencies] of listener.dependencies) {
-      if (/^(?!.*-network-).*-namespace$/.test(name)) assert.match(dependencies, /::site-a-k3s-membership/, name);
+      if (/^(?!.*-network-).*-namespace$/.test(name)) assert.match(dependencies, /::isthmus-high-priority/, name);
     }
+    assert.match(listener.dependencies.get("isthmus-high-priority") ?? "", /::isthmus-critical-priority/);
+    assert.match(listener.dependencies.get("isthmus-critical-priority") ?? "", /::site-a-k3s-membership/);
     assert.match(listener.dependencies.get("site-a-k3s-membership") ?? "", /::site-a-k3s-k3s-a-agent-3/);
   });
 });

@@ -10,3 +10,7 @@ export function registeredAs(
 ): { readonly owner: string; readonly name: string } {
   return claimedBy === undefined ? { owner: instance, name: `${instance}-${id}` } : { owner: claimedBy, name: id };
 }
+
+/** The name of a PriorityClass' resource, which belongs to the site. */
+export const priorityResourceName = ({ metadata }: Pick<PlacedObject["manifest"], "metadata">): string =>
+  `${metadata.name}-priority`;

@@ -1,5 +1,5 @@
 import { cidrRange, contains } from "./addresses.ts";
-import type { SiteNetwork } from "./service.ts";
+import type { SiteNetwork } from "./site-facts.ts";
 
 /** The network of a site that an address is in. */
 export const networkAround = (networks: readonly SiteNetwork[], address: string): SiteNetwork | undefined =>

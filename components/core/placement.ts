@@ -1,5 +1,6 @@
 import { allArchitectures, type Taint } from "./node.ts";
 import type { Aspect, AspectPlace, PodPlaces, Values } from "./plan.ts";
+import { priorityClassOf } from "./priority.ts";
 import { topologyKey } from "./topology.ts";
 import { membersAt, type LabelRequirement, type Spread, type Workload } from "./workload.ts";
 
@@ -9,12 +10,14 @@ export type PodFragment = Readonly<Partial<Record<Aspect, unknown>>>;
 /** The fragment of a workload at one site: only aspects that it has (one per node has no replicas). */
 export function podFragment(workload: Workload, site: string): PodFragment {
   const replicas = membersAt(workload, site);
+  const priority = priorityClassOf(workload.priority)?.name;
   return {
     ...(replicas === undefined ? {} : { replicas }),
     requests: workload.requests,
     limits: workload.limits,
     affinity: affinityOf(workload),
     tolerations: workload.runsOn.tolerations.map(toToleration),
+    ...(priority === undefined ? {} : { priority }),
     ...(leavesNodeFirst(workload) ? { rollout: oneGoesFirst } : {}),
     ...(workload.stores === undefined ? {} : { storageSize: workload.stores.size }),
     ...(workload.stores?.storageClass === undefined ? {} : { storageClass: workload.stores.storageClass }),
@@ -32,6 +35,9 @@ function leavesNodeFirst({ controller, runsOn, stores }: Workload): boolean {
   return controller === "Deployment" && (stores !== undefined || runsOn.spread.some((rule) => rule.required));
 }
 
+/** How a Deployment rolls depends on how many nodes there are, and pods of normal priority name no class. */
+const mayStayEmpty: readonly Aspect[] = ["rollout", "priority"];
+
 /** `values` with a workload's fragment at the chart's places. An aspect without a place, or a place without an aspect, is a bug. */
 export function place(values: Values, places: PodPlaces, fragment: PodFragment): Values {
   let placed = values;
@@ -40,8 +46,9 @@ export function place(values: Values, places: PodPlaces, fragment: PodFragment):
     if (where === undefined) throw new Error(`the footprint states ${aspect}, and nothing says where it goes`);
     placed = placeAspect(placed, where, fragment[aspect]);
   }
-  // Whether a Deployment rolls in its own way depends on how many nodes there are: its place may stay empty.
-  const idle = (Object.keys(places) as Aspect[]).find((aspect) => aspect !== "rollout" && !(aspect in fragment));
+  const idle = (Object.keys(places) as Aspect[]).find(
+    (aspect) => !mayStayEmpty.includes(aspect) && !(aspect in fragment),
+  );
   if (idle !== undefined) throw new Error(`there is a place for ${idle}, and the footprint does not state it`);
   return placed;
 }

@@ -32,6 +32,7 @@ const places = {
   rollout: "spec.strategy",
   replicas: "spec.replicas",
   tolerations: `${pod}.tolerations`,
+  priority: `${pod}.priorityClassName`,
   affinity: `${pod}.affinity`,
   limits: `${pod}.containers.0.resources.limits`,
   requests: `${pod}.containers.0.resources.requests`,

@@ -14,7 +14,15 @@ export interface ChartPin {
 
 /** What placement says of a workload's pods. */
 export type Aspect =
-  "replicas" | "requests" | "limits" | "affinity" | "tolerations" | "storageSize" | "storageClass" | "rollout";
+  | "replicas"
+  | "requests"
+  | "limits"
+  | "affinity"
+  | "tolerations"
+  | "storageSize"
+  | "storageClass"
+  | "rollout"
+  | "priority";
 
 /**
  * Where in a chart's values, or in an object, an aspect of a workload stands: a dotted path; a path with a conversion,

@@ -2,6 +2,7 @@ import type { Bytes, Cpu, Duration } from "./quantity.ts";
 import type { Backup } from "./backup.ts";
 import type { CapabilityName } from "./capabilities/index.ts";
 import { allArchitectures, type Architecture, type Node, type Taint } from "./node.ts";
+import type { Priority } from "./priority.ts";
 import type { SourcePath } from "./source-path.ts";
 import type { SiteTopology } from "./topology.ts";
 
@@ -150,6 +151,8 @@ export interface Workload {
   readonly writes: Condition;
   readonly restarts: Restart;
   readonly runsOn: RunsOn;
+  /** The plan fills it in, from the service and the stack file. Default: normal. */
+  readonly priority?: Priority | undefined;
   readonly stores?: Store | undefined;
   /** Further volumes of another kind that each member has, such as one for a log. Default: none. */
   readonly storesAlso?: readonly Store[] | undefined;

@@ -15,6 +15,7 @@ import { registeredAs } from "../registered-as.ts";
 import { resolve, type Values } from "../resolve.ts";
 import { Waits } from "../waits.ts";
 import { buildNamespaces } from "./namespaces.ts";
+import { buildPriorityClasses } from "./priorities.ts";
 import { setUpServices } from "./set-up.ts";
 
 export interface ServicesArgs {
@@ -43,8 +44,9 @@ export function buildServices(args: ServicesArgs): BuiltServices {
   const components = new Map<string, ServiceInstance>();
   const services = args.services.filter(isRegistered);
   for (const plan of services) components.set(plan.instance, serviceComponent(plan, args));
+  const classes = buildPriorityClasses(services, { ...args, after: args.cluster.complete });
   // All namespaces first: an ingress has objects in those of the services behind it.
-  const namespaces = buildNamespaces(services, { components, after: args.cluster.complete });
+  const namespaces = buildNamespaces(services, { components, after: classes });
   const items = new Map<string, Items>();
   const waits = new Waits<pulumi.Resource>();
   for (const plan of services)

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import type { Budget, Unschedulable } from "@isthmus/availability";
-import type { Workload } from "@isthmus/core";
+import { getAt, unique, type Workload } from "@isthmus/core";
 import type { SitePlan } from "../../plan/plans.ts";
-import { textAt } from "../../cli/lib/charts/kubernetes.ts";
+import { textAt, type KubernetesObject } from "../../cli/lib/charts/kubernetes.ts";
 import { disagreements } from "../kits/control-plane/placement.ts";
 import type { RunningSite } from "../kits/control-plane/scheduled.ts";
 import { inOrder } from "../kits/in-order.ts";
@@ -74,6 +74,30 @@ for (const plan of fleet.sites) {
 
     if (plan !== fleet.sites[0]) return;
 
+    it("have the priority of their service", async () => {
+      const pods = await site.cluster.api.list({ apiVersion: "v1", kind: "Pod" });
+      const within = (namespace: string): unknown[] =>
+        unique(
+          pods.filter(({ metadata }) => metadata.namespace === namespace).map((pod) => getAt(pod, "spec.priority")),
+        );
+      for (const namespace of ["metallb", "traefik-public", "cloudnative-pg", "minio", "vault"])
+        assert.deepEqual(within(namespace), [1_000_000], namespace);
+      for (const namespace of ["cert-manager", "monitoring", "probes"])
+        assert.deepEqual(within(namespace), [10_000], namespace);
+    });
+
+    it("take no node from a pod of lower priority that runs there", async () => {
+      const { api } = site.cluster;
+      const [first, second] = [rival("first"), rival("second", "isthmus-critical")];
+      await api.apply(first);
+      await site.settled();
+      await api.apply(second);
+      const pods = await site.settled();
+      assert.equal(pods.find(({ name }) => name === "first")?.node, "k3s-a-agent-1");
+      assert.match(pods.find(({ name }) => name === "second")?.because ?? "", /didn't have free ports/);
+      for (const pod of [first, second]) await api.remove(pod);
+    });
+
     for (const [name, wrong, told] of wrongVerdicts) {
       it(`tell a plan that is wrong: ${name}`, async () => {
         assert.match(disagreements(...wrong(plan), await site.settled()).join("\n"), told);
@@ -117,6 +141,18 @@ for (const plan of fleet.sites) {
     });
   });
 }
+
+/** Two of these want the same port of the same node. */
+const rival = (name: string, priorityClassName?: string): KubernetesObject => ({
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: { name, namespace: "kube-system" },
+  spec: {
+    priorityClassName,
+    nodeSelector: { "kubernetes.io/hostname": "k3s-a-agent-1" },
+    containers: [{ name, image: "nobody-pulls-it", ports: [{ containerPort: 4444, hostPort: 4444 }] }],
+  },
+});
 
 function withWorkload(plan: SitePlan, name: string, change: (workload: Workload) => Workload): SitePlan {
   const changed = (one: Workload): Workload => (one.name === name ? change(one) : one);

@@ -92,6 +92,7 @@ function ofPrometheusOperator(
     securityContext: spec["securityContext"],
     affinity: spec["affinity"],
     tolerations: spec["tolerations"],
+    priorityClassName: spec["priorityClassName"],
     hostNetwork: spec["hostNetwork"],
     volumes: secrets.map((secretName) => ({ name: secretName, secret: { secretName } })),
     initContainers: [reloader("init-config-reloader", beside, [])],
@@ -164,6 +165,7 @@ function postgresql(object: KubernetesObject, beside: readonly KubernetesObject[
       ...part(affinity, "additionalPodAntiAffinity", "podAntiAffinity"),
     },
     tolerations: affinity["tolerations"],
+    priorityClassName: spec["priorityClassName"],
     initContainers: sidecars,
     containers: [
       {

@@ -27,6 +27,7 @@ export interface PodFacts {
   readonly affinity: Json;
   readonly nodeSelector: Readonly<Record<string, string>>;
   readonly tolerations: readonly Json[];
+  readonly priorityClass?: string | undefined;
   readonly containers: readonly ContainerFacts[];
   /** Claims that each pod gets one of. */
   readonly claims: readonly {
@@ -71,6 +72,7 @@ function podsOf(object: KubernetesObject, releaseNamespace: string): PodFacts {
     affinity: mapAt(spec, "affinity"),
     nodeSelector: textsAt(spec, "nodeSelector"),
     tolerations: listAt(spec, "tolerations"),
+    ...priorityOf(spec),
     containers: [...containersOf(spec), ...injectedInto(annotations)],
     claims: listAt(own, "volumeClaimTemplates").map((claim) => ({
       name: textAt(claim, "metadata", "name") ?? "",
@@ -79,6 +81,11 @@ function podsOf(object: KubernetesObject, releaseNamespace: string): PodFacts {
     })),
     references: referencesOf(spec, namespace, listAt(own, "volumeClaimTemplates")),
   };
+}
+
+function priorityOf(spec: Json): Pick<PodFacts, "priorityClass"> {
+  const name = textAt(spec, "priorityClassName") ?? "";
+  return name === "" ? {} : { priorityClass: name };
 }
 
 /** Without a port, Prometheus asks at each that they have. */

@@ -80,7 +80,7 @@ describe("a comment", function () {
       comment.split("\n")[0],
       "**There is nothing to compare with: main has no preview. This is the working tree alone.**",
     );
-    assert.match(comment, /\n- site-a: 218 resources, 12 charts\n/);
+    assert.match(comment, /\n- site-a: 221 resources, 12 charts\n/);
     assert.match(comment, /\n- any site: 12 need manual action, 4 degraded, 8 unaffected\n/);
   });
 });

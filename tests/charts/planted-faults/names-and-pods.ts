@@ -42,6 +42,12 @@ export const faultsInNamesAndPods: readonly PlantedFault[] = [
     /^pods-stated vault: no footprint states it$/,
   ],
   [
+    "a pod that its priority does not reach",
+    "vault",
+    (facts) => ({ ...facts, pods: facts.pods.map((one) => ({ ...one, priorityClass: undefined })) }),
+    /^pods-as-stated vault: it has "normal", and the footprint states "isthmus-critical"$/,
+  ],
+  [
     "a workload that the chart does not make",
     "metallb",
     (facts) => ({ ...facts, pods: facts.pods.filter(({ name }) => name !== "metallb-controller") }),

@@ -1,5 +1,14 @@
 import { isDeepStrictEqual } from "node:util";
-import { hashOf, podFragment, toMebibytes, toMillicores, unique, type Aspect, type Workload } from "@isthmus/core";
+import {
+  hashOf,
+  podFragment,
+  priorityClassOf,
+  toMebibytes,
+  toMillicores,
+  unique,
+  type Aspect,
+  type Workload,
+} from "@isthmus/core";
 import { factsOf, type BudgetFacts, type ObjectFacts, type ReleaseFacts } from "../../../cli/lib/charts/facts.ts";
 import { readKept } from "../../../cli/lib/charts/kept.ts";
 import { isOf } from "../../../cli/lib/charts/laws/pods-stated.ts";
@@ -93,6 +102,7 @@ function placed(pods: PodFacts, workload: Workload, { release, site }: Place): P
     replicas: said("replicas", pods.replicas),
     affinity: said("affinity", pods.affinity),
     tolerations: said("tolerations", pods.tolerations),
+    priorityClass: priorityClassOf(workload.priority)?.name,
     update: said("rollout", isOfRollout(pods) ? {} : pods.update),
     containers: left.requests === undefined ? asking(pods, workload) : pods.containers,
     claims: pods.claims.map((claim) => ({ ...claim, storageClass: said("storageClass", claim.storageClass) })),

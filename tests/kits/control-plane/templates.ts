@@ -48,12 +48,15 @@ const claimTemplate = ({ name, size, storageClass }: PodFacts["claims"][number])
   },
 });
 
-function podSpec({ affinity, nodeSelector, tolerations, containers, hostAccess, level, references }: PodFacts): Json {
+function podSpec(pods: PodFacts): Json {
+  const { affinity, nodeSelector, tolerations, containers, hostAccess, level, references } = pods;
   const claimed = references.filter(({ kind }) => kind === "PersistentVolumeClaim");
   return {
     affinity,
     nodeSelector,
     tolerations,
+    // Longhorn's class comes with its chart, which is not installed here.
+    priorityClassName: pods.priorityClass?.startsWith("isthmus-") === true ? pods.priorityClass : undefined,
     hostNetwork: hostAccess.includes("hostNetwork"),
     securityContext: level === "restricted" ? { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } } : {},
     initContainers: containers.filter(({ init }) => init).map((one) => container(one, level)),

@@ -35,6 +35,8 @@ const openMaps: Readonly<Record<string, readonly string[]>> = {
   loki: ["loki.limits_config", "loki.commonConfig"],
   // templates/*.yaml write all of it.
   "linkerd-control-plane": ["deploymentStrategy"],
+  // templates/deployment.yaml reads it at the top, where `values.yaml` has it below `exporter`.
+  "litmus-core": ["priorityClassName"],
   traefik: ["service.spec"],
   // templates/configmap.yaml writes all of `config`.
   "prometheus-blackbox-exporter": ["config.modules"],

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import type { ServiceContext, Service } from "@isthmus/core";
+import type { ServiceContext, Service, Workload } from "@isthmus/core";
 import { isLeftOut } from "./chart-data.ts";
 import {
   checkObject,
@@ -9,6 +9,11 @@ import {
   withoutCharts,
   withoutKubernetes,
 } from "./chart-values.ts";
+
+/** A stack file may choose one for any service whose pods have no class of their own. */
+const withPriority =
+  ({ priority }: Service) =>
+  (workload: Workload): Workload => ({ ...workload, priority: priority === "system" ? priority : "high" });
 
 /**
  * Tests that hold for every service: its charts take its values, its kinds take its objects, and its footprint reaches
@@ -22,7 +27,7 @@ export function itFits(service: Service, contexts: Readonly<Record<string, () =>
         console.log(`        skipped: ${missing}`);
         this.skip();
       }
-      const { releases, objects } = renderService(service, context());
+      const { releases, objects } = renderService(service, context(), withPriority(service));
       if (releases.some(({ plan }) => isLeftOut(plan.chart.name))) this.skip();
       const problems = [
         ...releases.flatMap(({ plan, values }) => checkRelease(plan, values)),
@@ -33,6 +38,7 @@ export function itFits(service: Service, contexts: Readonly<Record<string, () =>
 
     it(`places all that its footprint states (${about})`, () => {
       provePlacement(service, context);
+      renderService(service, context(), withPriority(service));
     });
   }
 }

@@ -22,7 +22,8 @@ const mebibyte = 2 ** 20;
 
 export const podsAsStated: Law = {
   id: "pods-as-stated",
-  sentence: "Replicas, requests, limits, affinity, tolerations and claims of a chart's pods equal the footprint.",
+  sentence:
+    "Replicas, requests, limits, affinity, tolerations, priority and claims of a chart's pods equal the footprint.",
   fix: "Name the chart's key for it in the service's `pods`, or correct what the footprint states.",
   breaches: (site) => [
     ...site.releases.flatMap((release) => [
@@ -96,6 +97,7 @@ function differences(workload: Workload, pods: PodFacts, site: string): Differen
   compare("limits", { memory: limit(pods.containers) }, { memory: toMebibytes(workload.limits.memory) });
   compare("affinity", pods.affinity, stated.affinity);
   compare("tolerations", [...pods.tolerations], stated.tolerations);
+  if (workload.priority !== undefined) compare("priority", priorityOf(pods), stated.priority ?? workload.priority);
   const claims = ["StatefulSet", "operator"].includes(pods.controller);
   if (stated.storageSize !== undefined) {
     const sizes = pods.claims.map(({ size }) => amountOf(size) / mebibyte);
@@ -118,6 +120,12 @@ function differences(workload: Workload, pods: PodFacts, site: string): Differen
   }
   return found;
 }
+
+/** Classes above ours: those of Kubernetes, and the one that Longhorn's chart makes. */
+const systemClasses = ["system-node-critical", "system-cluster-critical", "longhorn-critical"];
+
+const priorityOf = ({ priorityClass = "normal" }: PodFacts): string =>
+  systemClasses.includes(priorityClass) ? "system" : priorityClass;
 
 const show = (value: unknown): string => (value === undefined ? "nothing" : JSON.stringify(value));
 

@@ -87,6 +87,7 @@ export function placesOf(app: App, process: Process): PodPlaces {
     rollout: written,
     affinity: "spec.template.spec.affinity",
     tolerations: "spec.template.spec.tolerations",
+    priority: "spec.template.spec.priorityClassName",
     ...(volumesOf(app, process).length > 0 && { storageSize: written, storageClass: written }),
   };
 }

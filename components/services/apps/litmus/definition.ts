@@ -9,6 +9,7 @@ import { changesNetwork, schema, type Args, type Context } from "./schema.ts";
 export const litmus = defineService<Args>({
   name: "litmus",
   summary: "Litmus breaks a pod, a node or the way to another site when you ask, so that you see what survives.",
+  priority: "low",
   schema,
   requires: () => [],
   provides: [],
@@ -56,6 +57,7 @@ const release = ({ instance, namespace }: Context): ReleasePlan => ({
       limits: "resources.limits",
       affinity: "affinity",
       tolerations: "tolerations",
+      priority: "priorityClassName",
     },
   },
 });

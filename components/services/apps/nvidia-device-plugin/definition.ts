@@ -27,6 +27,7 @@ const folders: readonly HostAccess[] = [
 export const nvidiaDevicePlugin = defineService<Args>({
   name: "nvidia-device-plugin",
   summary: `NVIDIA's device plugin gives graphics processors to pods, on nodes with the label ${gpuLabel}.`,
+  priority: "system",
   schema,
   requires: () => [],
   provides: ["gpus"],

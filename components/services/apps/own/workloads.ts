@@ -143,6 +143,7 @@ export function placesIn(manifest: Manifest, { stores }: Workload): PodPlaces {
     limits: asWritten,
     affinity: free("spec.template.spec.affinity"),
     tolerations: free("spec.template.spec.tolerations"),
+    priority: free("spec.template.spec.priorityClassName"),
     ...(manifest.kind === "Deployment" ? { rollout: free("spec.strategy") } : {}),
     ...(stores === undefined ? {} : { storageSize: asWritten }),
     ...(stores?.storageClass === undefined ? {} : { storageClass: asWritten }),

@@ -101,6 +101,7 @@ const release = ({ instance, namespace, args }: Context): ReleasePlan => ({
       limits: `${at}.resources.limits`,
       affinity: `${at}.affinity`,
       tolerations: `${at}.tolerations`,
+      priority: `${at}.priorityClassName`,
     },
   },
 });

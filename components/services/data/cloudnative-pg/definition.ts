@@ -20,6 +20,7 @@ import { chartNotes } from "./chart-notes.ts";
 export const cloudnativePg = defineService<CnpgArgs>({
   name: "cloudnative-pg",
   summary: "CloudNativePG runs PostgreSQL clusters that fail over by themselves and are backed up to the second.",
+  priority: "critical",
   schema: cnpgSchema,
   requires: ({ clusters }) => ["certificates", ...(Object.keys(clusters).length > 0 ? (["volumes"] as const) : [])],
   wants: () => ["backupStore"],

@@ -166,6 +166,7 @@ export const controllerPlaces: PodPlaces = {
   limits: "resources.limits",
   affinity: "affinity",
   tolerations: "tolerations",
+  priority: "priorityClassName",
 };
 
 /** Where a cluster's aspects stand in its `Cluster` object. */
@@ -177,6 +178,7 @@ export function clusterPlaces(context: CnpgContext, settings: ClusterArgs): PodP
     limits: { at: "spec.resources.limits", as: without(...beside.map(({ limits }) => limits)) },
     affinity: { at: "spec.affinity", as: toClusterAffinity },
     tolerations: "spec.affinity.tolerations",
+    priority: "spec.priorityClassName",
     storageSize: "spec.storage.size",
     storageClass: "spec.storage.storageClass",
   };

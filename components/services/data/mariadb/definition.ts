@@ -21,6 +21,7 @@ import { schema, type Args, type Context } from "./schema.ts";
 export const mariadb = defineService<Args>({
   name: "mariadb",
   summary: "MariaDB serves MySQL databases, each with an owner of its own, and dumps them every day.",
+  priority: "critical",
   schema,
   requires: () => ["volumes", "certificates"],
   wants: () => ["backupStore"],

@@ -29,6 +29,7 @@ const serverPlaces: PodPlaces = {
   limits: { at: `${template}.containers.0.resources.limits`, as: without(keeper.limits, exporter.limits) },
   affinity: `${template}.affinity`,
   tolerations: `${template}.tolerations`,
+  priority: `${template}.priorityClassName`,
   storageSize: "spec.volumeClaimTemplates.0.spec.resources.requests.storage",
   storageClass: "spec.volumeClaimTemplates.0.spec.storageClassName",
 };

@@ -56,6 +56,7 @@ const timeout = "1m";
 export const minio = defineService<MinioArgs>({
   name: "minio",
   summary: "MinIO keeps buckets, and other sites' backups, behind the S3 API.",
+  priority: "critical",
   givenUp: {
     // The day of the README's notice. Images ended before that fix: https://github.com/minio/minio/issues/21675
     since: "2026-02-11",
@@ -256,6 +257,7 @@ function release(context: Context): ReleasePlan {
         limits: "resources.limits",
         affinity: "affinity",
         tolerations: "tolerations",
+        priority: "priorityClassName",
         storageSize: "persistence.size",
         storageClass: "persistence.storageClass",
       },

@@ -9,6 +9,7 @@ import { checkUsers, grantUser, passwords, usersSecret } from "./users.ts";
 export const valkey = defineService<Args>({
   name: "valkey",
   summary: "Valkey is a cache that speaks Redis' protocol, with a user for each application.",
+  priority: "critical",
   schema,
   requires: ({ tls }) => (tls ? ["certificates"] : []),
   provides: ["cache"],

@@ -52,6 +52,7 @@ const serverPlaces: PodPlaces = {
   limits: { at: `${template}.containers.0.resources.limits`, as: without(exporter.limits) },
   affinity: `${template}.affinity`,
   tolerations: `${template}.tolerations`,
+  priority: `${template}.priorityClassName`,
 };
 
 export function serverObjects(context: Context): ObjectPlan[] {

@@ -91,5 +91,6 @@ function placesIn(part: string): PodPlaces {
     limits: `${part}.resources.limits`,
     affinity: `${part}.affinity`,
     tolerations: `${part}.tolerations`,
+    priority: `${part}.priorityClassName`,
   };
 }

@@ -14,6 +14,7 @@ import { workloads } from "./workloads.ts";
 export const authentik = defineService<Args>({
   name: "authentik",
   summary: "Authentik logs people in to the applications of a site, with one account each.",
+  priority: "high",
   schema,
   requires: () => ["certificates"],
   claims,

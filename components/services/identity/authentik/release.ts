@@ -98,5 +98,6 @@ const placesUnder = (part: "server" | "worker"): PodPlaces => ({
   limits: `${part}.resources.limits`,
   affinity: `${part}.affinity`,
   tolerations: `${part}.tolerations`,
+  priority: `${part}.priorityClassName`,
   rollout: `${part}.deploymentStrategy`,
 });

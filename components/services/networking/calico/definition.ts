@@ -24,6 +24,7 @@ const vxlanPort = 4789;
 export const calico = defineService<z.infer<typeof schema>>({
   name: "calico",
   summary: "Calico gives pods their addresses and enforces network policies, in place of flannel.",
+  priority: "system",
   schema,
   installedByK3s: { namespace: "tigera-operator" },
   requires: () => [],

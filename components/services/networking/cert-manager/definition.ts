@@ -43,6 +43,7 @@ type Context = ServiceContext<Args>;
 export const certManager = defineService<Args>({
   name: "cert-manager",
   summary: "cert-manager issues and renews certificates, from the site's own CA and from Let's Encrypt.",
+  priority: "high",
   schema,
   requires: ({ acme }) => (acme === undefined || (statedServer(acme) ?? acme.http01) !== undefined ? [] : ["dnsZones"]),
   provides: ["certificates"],
@@ -203,5 +204,6 @@ function placesUnder(path: Part["values"]): PodPlaces {
     limits: `${path}resources.limits`,
     affinity: `${path}affinity`,
     tolerations: `${path}tolerations`,
+    priority: path === "" ? "global.priorityClassName" : { byChart: "it has one value for all of its parts" },
   };
 }

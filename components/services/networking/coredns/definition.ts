@@ -23,6 +23,7 @@ const tolerations: readonly Taint[] = [
 export const coredns = defineService({
   name: "coredns",
   summary: "CoreDNS tells pods what names lead to. k3s brings it; it runs on two nodes where there are two.",
+  priority: "system",
   schema: z.strictObject({}),
   broughtByK3s: { disabledBy: "coredns" },
   requires: () => [],

@@ -11,6 +11,7 @@ export const externalDns = defineService<Args>({
   name: "external-dns",
   summary:
     "ExternalDNS writes the site's names into zones at Cloudflare, Route 53, a name server of your own or Pi-hole.",
+  priority: "high",
   schema,
   requires: () => [],
   provides: ["dnsZones"],

@@ -40,6 +40,7 @@ export function release({ instance, namespace, args, site }: Context): ReleasePl
         limits: "resources.limits",
         affinity: "affinity",
         tolerations: "tolerations",
+        priority: "priorityClassName",
       },
     },
   };

@@ -14,6 +14,7 @@ import { hostAccess, workloads } from "./workloads.ts";
 export const linkerd = defineService<Args>({
   name: "linkerd",
   summary: "Linkerd encrypts what pods of the mesh say to one another, and each knows who the other one is.",
+  priority: "critical",
   schema,
   requires: () => ["certificates"],
   provides: ["mesh"],

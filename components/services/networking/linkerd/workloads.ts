@@ -86,6 +86,7 @@ export const places: Readonly<Record<string, PodPlaces>> = Object.fromEntries(
       rollout: index === 0 ? "deploymentStrategy" : once,
       affinity: { byChart: "it keeps its parts on nodes of their own by itself" },
       tolerations: once,
+      priority: index === 0 ? "priorityClassName" : once,
     },
   ]),
 );

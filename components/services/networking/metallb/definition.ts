@@ -31,6 +31,7 @@ type Context = ServiceContext<MetallbArgs>;
 export const metallb = defineService<MetallbArgs>({
   name: "metallb",
   summary: "MetalLB hands out the site's addresses and announces each from one node at a time.",
+  priority: "critical",
   schema: metallbSchema,
   requires: () => [],
   provides: ["loadBalancer"],
@@ -228,12 +229,14 @@ function release({ instance, namespace }: Context): ReleasePlan {
         limits: "controller.resources.limits",
         affinity: "controller.affinity",
         tolerations: "controller.tolerations",
+        priority: "controller.priorityClassName",
       },
       speaker: {
         requests: "speaker.resources.requests",
         limits: "speaker.resources.limits",
         affinity: "speaker.affinity",
         tolerations: "speaker.tolerations",
+        priority: "speaker.priorityClassName",
       },
     },
   };

@@ -35,6 +35,7 @@ const asTraefik = <Given extends ClaimContext<Args>>(context: Given) =>
 export const k3sTraefik = defineService<Args>({
   name: "k3s-traefik",
   summary: "The Traefik that comes with k3s serves the site's private routes over TLS.",
+  priority: "system",
   schema,
   broughtByK3s: { disabledBy: "traefik", optIn: true },
   requires: () => ["certificates"],

@@ -16,6 +16,7 @@ import { connectors, proxy } from "./workloads.ts";
 export const traefik = defineService<TraefikArgs>({
   name: "traefik",
   summary: "Traefik serves the names of a site's public or private routes over TLS.",
+  priority: "critical",
   schema: traefikSchema,
   requires: ({ gateway }) => (gateway === undefined ? ["certificates"] : ["certificates", "gatewayApi"]),
   claims,

@@ -35,6 +35,7 @@ export function release(context: Context): ReleasePlan {
         limits: "resources.limits",
         affinity: "affinity",
         tolerations: "tolerations",
+        priority: "priorityClassName",
         rollout: "updateStrategy",
       },
     },

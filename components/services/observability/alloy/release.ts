@@ -71,6 +71,7 @@ export function alloyRelease({
         limits: "alloy.resources.limits",
         affinity: "controller.affinity",
         tolerations: "controller.tolerations",
+        priority: "controller.priorityClassName",
       },
     },
   };

@@ -102,6 +102,7 @@ const release = ({ instance, namespace, needs }: ServiceContext<unknown>): Relea
       limits: "resources.limits",
       affinity: "affinity",
       tolerations: "tolerations",
+      priority: "priorityClassName",
     },
   },
 });

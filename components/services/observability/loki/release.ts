@@ -41,6 +41,7 @@ export function lokiRelease(context: Context): ReleasePlan {
         // There is one: the chart's default, to keep several apart, would stay beside what is stated.
         affinity: { at: "singleBinary.affinity", as: (stated) => ({ podAntiAffinity: null, ...(stated as object) }) },
         tolerations: "singleBinary.tolerations",
+        priority: "singleBinary.priorityClassName",
         storageSize: "singleBinary.persistence.size",
         storageClass: "singleBinary.persistence.storageClass",
       },

@@ -31,6 +31,7 @@ import { askerKey, exchangeClaim, exchangeExports } from "./history/exchange.ts"
 export const monitoring = defineService<MonitoringArgs>({
   name: "monitoring",
   summary: "Prometheus measures the site, Alertmanager tells a person, Grafana shows it; sites watch one another.",
+  priority: "high",
   schema: monitoringSchema,
   requires: ({ federation, history, alerts }) => [
     "volumes",

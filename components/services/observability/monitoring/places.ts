@@ -7,4 +7,5 @@ export const places: PodPlaces = {
   limits: "spec.template.spec.containers.0.resources.limits",
   affinity: "spec.template.spec.affinity",
   tolerations: "spec.template.spec.tolerations",
+  priority: "spec.template.spec.priorityClassName",
 };

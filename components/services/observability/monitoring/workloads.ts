@@ -258,6 +258,7 @@ const below = (path: string): PodPlaces => ({
   limits: `${path}.resources.limits`,
   affinity: `${path}.affinity`,
   tolerations: `${path}.tolerations`,
+  priority: `${path}.priorityClassName`,
 });
 
 function operated(path: string, storage: string, beside: ReturnType<typeof besidePrometheus>): PodPlaces {

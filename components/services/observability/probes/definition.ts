@@ -10,6 +10,7 @@ import { targetOf } from "./targets.ts";
 export const probes = defineService<Args>({
   name: "probes",
   summary: "Blackbox exporter measures the way to the other sites' nodes, and whether pages answer.",
+  priority: "high",
   schema,
   requires: (args) => (args.pages.length === 0 ? [] : ["certificates"]),
   claims,

@@ -58,6 +58,7 @@ export function probesRelease(context: Context): ReleasePlan {
         limits: "resources.limits",
         affinity: "affinity",
         tolerations: "tolerations",
+        priority: "priorityClassName",
       },
     },
   };

@@ -28,6 +28,7 @@ export const release = ({ instance, namespace, args }: Context): ReleasePlan => 
       limits: "tempo.resources.limits",
       affinity: "affinity",
       tolerations: "tolerations",
+      priority: "priorityClassName",
       storageSize: "persistence.size",
       storageClass: "persistence.storageClassName",
     },

@@ -18,6 +18,7 @@ import { workloads } from "./workloads.ts";
 export const harbor = defineService<Args>({
   name: "harbor",
   summary: "Harbor is the site's own registry of container images.",
+  priority: "high",
   schema,
   requires: () => ["certificates"],
   claims: (context) => [...claims(context), ...replicationClaims(context)],

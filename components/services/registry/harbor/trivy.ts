@@ -25,6 +25,7 @@ const places: PodPlaces = {
   limits: `${template}.containers.0.resources.limits`,
   affinity: `${template}.affinity`,
   tolerations: `${template}.tolerations`,
+  priority: `${template}.priorityClassName`,
 };
 
 /**

@@ -135,5 +135,6 @@ function placesIn(name: string): PodPlaces {
     limits: `${name}.resources.limits`,
     affinity: `${name}.affinity`,
     tolerations: `${name}.tolerations`,
+    priority: `${name}.priorityClassName`,
   };
 }

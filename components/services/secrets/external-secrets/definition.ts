@@ -16,6 +16,7 @@ import { workloads } from "./workloads.ts";
 export const externalSecrets = defineService<Args>({
   name: "external-secrets",
   summary: "External Secrets Operator keeps Kubernetes Secrets like entries of the site's store of secrets.",
+  priority: "high",
   schema,
   requires: () => ["secrets", "certificates"],
   provides: ["syncedSecrets"],

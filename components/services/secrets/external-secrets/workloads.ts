@@ -54,4 +54,5 @@ export const placesUnder = (path: "" | "webhook."): PodPlaces => ({
   limits: `${path}resources.limits`,
   affinity: `${path}affinity`,
   tolerations: `${path}tolerations`,
+  priority: `${path}priorityClassName`,
 });

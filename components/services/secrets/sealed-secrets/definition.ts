@@ -14,6 +14,7 @@ const namespacesOf = ({ namespace, args, claimed }: Context): readonly string[] 
 export const sealedSecrets = defineService<Args>({
   name: "sealed-secrets",
   summary: "Sealed Secrets opens Secrets that stand encrypted in Git; its keys outlive the cluster.",
+  priority: "high",
   schema,
   requires: () => [],
   provides: ["sealedSecrets"],

@@ -38,6 +38,7 @@ export function sealedSecretsRelease(
         limits: "resources.limits",
         affinity: "affinity",
         tolerations: "tolerations",
+        priority: "priorityClassName",
       },
     },
   };

@@ -15,6 +15,7 @@ export const secretsStoreCsi = defineService<Args>({
   name: "secrets-store-csi",
   summary:
     "Secrets Store CSI Driver mounts values of the site's store of secrets as files, and no Secret of the cluster has them.",
+  priority: "critical",
   schema,
   requires: () => ["secrets"],
   provides: ["mountedSecrets"],

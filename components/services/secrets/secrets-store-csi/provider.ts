@@ -79,6 +79,7 @@ function daemonSet({ instance, namespace, needs, from }: Context, after: readonl
         limits: `${pod}.containers.0.resources.limits`,
         affinity: `${pod}.affinity`,
         tolerations: `${pod}.tolerations`,
+        priority: `${pod}.priorityClassName`,
       },
     },
     manifest: {

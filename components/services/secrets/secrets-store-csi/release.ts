@@ -29,6 +29,7 @@ export function driverRelease({ instance, namespace, args }: Context): ReleasePl
         // The chart keeps it off nodes that are no machines, which nobody has at home.
         affinity: { at: "linux.affinity", as: (affinity) => ({ nodeAffinity: null, ...(affinity as object) }) },
         tolerations: "linux.tolerations",
+        priority: "linux.priorityClassName",
       },
     },
   };

@@ -42,6 +42,7 @@ const keys = { shares: 5, threshold: 3 } as const;
 export const vault = defineService<VaultArgs>({
   name: "vault",
   summary: "Vault, or OpenBao, keeps secrets in a Raft cluster of the site, whose servers open by themselves.",
+  priority: "critical",
   schema: vaultSchema,
   requires: () => ["volumes", "certificates"],
   wants: () => ["backupStore"],

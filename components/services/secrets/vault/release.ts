@@ -37,6 +37,7 @@ export function vaultRelease(context: Context): ReleasePlan {
         limits: { at: "server.resources.limits", as: without(keeper.limits) },
         affinity: "server.affinity",
         tolerations: "server.tolerations",
+        priority: "server.priorityClassName",
         storageSize: "server.dataStorage.size",
         storageClass: "server.dataStorage.storageClass",
       },

@@ -30,6 +30,7 @@ import { chartNotes } from "./chart-notes.ts";
 export const longhorn = defineService<LonghornArgs>({
   name: "longhorn",
   summary: "Longhorn keeps copies of each volume on several nodes of the site and backs them up each day.",
+  priority: "system",
   schema: longhornSchema,
   requires: () => [],
   wants: () => ["backupStore"],

@@ -7,6 +7,7 @@ import { workloads } from "./workloads.ts";
 export const nfs = defineService<Args>({
   name: "nfs",
   summary: "Volumes are folders of a share on a file server, which several nodes mount at once.",
+  priority: "system",
   schema,
   requires: () => [],
   provides: ["sharedVolumes", "volumes"],
