@@ -25,6 +25,8 @@ traefik=3.7.1
 compose=5.5.1
 # renovate: datasource=go depName=tailscale.com
 tailscale=v1.102.5
+# renovate: datasource=go depName=github.com/rancher/wharfie
+wharfie=v0.7.1
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/isthmus-services
 minio_folder=$cache/minio-$minio
@@ -38,13 +40,14 @@ coredns_folder=$cache/coredns-$coredns
 restic_folder=$cache/restic-$restic
 traefik_folder=$cache/traefik-$traefik
 tailscale_folder=$cache/tailscale-$tailscale
+wharfie_folder=$cache/wharfie-$wharfie
 chrony_folder=$cache/chrony
 
 case ${1:-} in
   where)
     printf '%s %s\n' minio "$minio_folder" mc "$mc_folder" vault "$openbao_folder" \
       sops "$sops_folder" age-keygen "$age_folder" valkey-server "$valkey_folder" chronyd "$chrony_folder" tailscaled "$tailscale_folder" \
-      coredns "$coredns_folder" restic "$restic_folder" traefik "$traefik_folder" docker-compose "$compose_folder"
+      coredns "$coredns_folder" restic "$restic_folder" traefik "$traefik_folder" docker-compose "$compose_folder" pull-image "$wharfie_folder"
     exit
     ;;
   "") ;;
@@ -55,6 +58,7 @@ case ${1:-} in
 esac
 
 control_server=$(cd "$(dirname "${BASH_SOURCE[0]}")/../kits/overlay/control-server" && pwd)/main.go
+pull_image=$(cd "$(dirname "${BASH_SOURCE[0]}")/../kits/registries" && pwd)/main.go
 mkdir -p "$cache"
 exec 9>"$cache/lock"
 flock 9
@@ -86,6 +90,16 @@ if [ ! -x "$tailscale_folder/bin/tailscaled" ]; then
   )
   rm -rf "$tailscale_folder"
   mv "$scratch/tailscale" "$tailscale_folder"
+fi
+
+# The library with which k3s reads registries.yaml, likewise in a copy of its module.
+if [ ! -x "$wharfie_folder/bin/pull-image" ]; then
+  go mod download "github.com/rancher/wharfie@$wharfie"
+  cp -r --no-preserve=mode "$(go env GOMODCACHE)/github.com/rancher/wharfie@$wharfie" "$scratch/wharfie-module"
+  install -D -m 644 "$pull_image" "$scratch/wharfie-module/cmd/pull-image/main.go"
+  (cd "$scratch/wharfie-module" && GOFLAGS="-mod=readonly -trimpath" go build -o "$scratch/wharfie/bin/" ./cmd/pull-image)
+  rm -rf "$wharfie_folder"
+  mv "$scratch/wharfie" "$wharfie_folder"
 fi
 
 conda() { # conda PACKAGE=VERSION FOLDER FILE...: without the programs that come along, which would stand before those of the machine

@@ -16,6 +16,7 @@ const scripts = {
   restic: "services/install.sh",
   traefik: "services/install.sh",
   tailscaled: "services/install.sh",
+  "pull-image": "services/install.sh",
   cyclonus: "control-plane/install.sh",
   "kube-router": "control-plane/install.sh",
   "helm-controller": "control-plane/install.sh",
