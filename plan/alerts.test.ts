@@ -193,6 +193,32 @@ const cases: Readonly<Record<string, Readonly<Record<string, Case>>>> = {
       },
     },
   },
+  vault: {
+    VaultVoterLost: {
+      ...inTheSecondHour,
+      labels: { namespace: "vault" },
+      series: {
+        'vault_core_active{namespace="vault",pod="vault-0"}': "1x130",
+        'vault_autopilot_healthy{namespace="vault",pod="vault-0"}': "1x60 0x70",
+        'vault_core_active{namespace="vault",pod="led-before"}': "0x130",
+        'vault_autopilot_healthy{namespace="vault",pod="led-before"}': "0x130",
+        'vault_core_active{namespace="other",pod="led-before"}': "0x130",
+        'vault_autopilot_healthy{namespace="other",pod="led-before"}': "0x130",
+      },
+    },
+  },
+  harbor: {
+    HarborReplicationFailing: {
+      ...inTheSecondHour,
+      labels: { namespace: "a" },
+      series: {
+        'harbor_jobservice_task_total{namespace="a",type="REPLICATION",status="fail"}': grows,
+        'harbor_jobservice_task_total{namespace="once",type="REPLICATION",status="fail"}': "1x100 2x30",
+        'harbor_jobservice_task_total{namespace="b",type="REPLICATION",status="success"}': grows,
+        'harbor_jobservice_task_total{namespace="b",type="IMAGE_SCAN",status="fail"}': grows,
+      },
+    },
+  },
   valkey: { CacheDown: { ...inTheSecondHour, labels: {}, series: { redis_up: "1x60 0x70" } } },
   alloy: { LogsDropped: { ...inTheSecondHour, labels: {}, series: { loki_write_dropped_entries_total: grows } } },
   loki: {

@@ -1,8 +1,12 @@
 import {
+  addOnAlerts,
   below,
   longestPause,
   oldestSnapshot,
+  podsDashboard,
   unique,
+  type Alert,
+  type Dashboard,
   type PeerFacts,
   type SiteFacts,
   type SiteNetwork,
@@ -10,6 +14,7 @@ import {
 } from "@isthmus/core";
 import { kubeVipAlerts, kubeVipDashboard } from "@isthmus/k3s";
 import { heartbeatUrl } from "@isthmus/hosts";
+import type { ConfiguredService } from "../config/configured-service.ts";
 import type { Model, SiteModel } from "../config/load.ts";
 import type { SiteStatement } from "./plans.ts";
 
@@ -17,7 +22,7 @@ import type { SiteStatement } from "./plans.ts";
 export function siteFacts(site: SiteModel, model: Model): SiteFacts {
   const domainOf = (name: string): string => `${name}.${model.fleet.domain}`;
   // Two instances of a service are told of by the same rules, unless these name what is theirs.
-  const alerts = unique(site.services.flatMap(({ service, ...instance }) => service.alerts?.(instance) ?? []));
+  const alerts = unique(site.services.flatMap(alertsOf));
   const hasKubeVip = site.kubernetes.api.kind === "kube-vip";
   return {
     name: site.name,
@@ -44,15 +49,27 @@ export function siteFacts(site: SiteModel, model: Model): SiteFacts {
       .map(({ name, nodes }) => ({ name, domain: domainOf(name), nodes: nodesOnOverlay(nodes) })),
     alerts: [...alerts, ...(hasKubeVip ? kubeVipAlerts : [])],
     ...(model.fleet.witness && { witnessUrl: heartbeatUrl(model.fleet.witness, site.name) }),
-    scrapes: site.services.flatMap(({ service, instance, namespace }) =>
-      service.scrape === undefined ? [] : [{ instance, namespace, ...service.scrape({ instance, namespace }) }],
+    scrapes: site.services.flatMap(({ service, instance, namespace, args }) =>
+      service.scrape === undefined ? [] : [{ instance, namespace, ...service.scrape({ instance, namespace, args }) }],
     ),
-    dashboards: [
-      ...unique(site.services.flatMap(({ service }) => service.dashboard ?? [])),
-      ...(hasKubeVip ? [kubeVipDashboard] : []),
-    ],
+    dashboards: [...unique(site.services.flatMap(dashboardsOf)), ...(hasKubeVip ? [kubeVipDashboard] : [])],
     namespaces: unique(site.services.map(({ namespace }) => namespace)).toSorted(),
   };
+}
+
+type Instance = Pick<ConfiguredService, "service" | "instance" | "namespace" | "args">;
+
+/** Its own, or else the general one on its pods. */
+export function alertsOf({ service, ...instance }: Instance): readonly Alert[] {
+  const pods = service.watched?.(instance);
+  return service.alerts?.(instance) ?? (pods === undefined ? [] : addOnAlerts(pods));
+}
+
+/** Its own, or else the general one of its pods. */
+export function dashboardsOf({ service, ...instance }: Instance): readonly Dashboard[] {
+  if (service.dashboard !== undefined) return [service.dashboard];
+  const pods = service.watched?.(instance);
+  return pods === undefined ? [] : [podsDashboard(instance.instance, pods)];
 }
 
 const nodesOnOverlay = (nodes: SiteModel["nodes"]): PeerFacts["nodes"] =>

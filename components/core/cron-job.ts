@@ -43,7 +43,11 @@ export function watchedCronJob({ instance, namespace, name }: BackupCronJob) {
     said: (severity: "warning" | "critical", summary: string) => ({
       for: "15m",
       labels: { severity },
-      annotations: { summary, description: `To see why, run: ${isthmus} backups SITE/${instance}` },
+      annotations: {
+        summary,
+        description: `To see why, run: ${isthmus} backups SITE/${instance}`,
+        runbook_url: "docs/guide/backups.md#check-your-backups" as const,
+      },
     }),
   };
 }

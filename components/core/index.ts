@@ -69,6 +69,7 @@ export * from "./store-upload.ts";
 export * from "./source-path.ts";
 export * from "./topology.ts";
 export * from "./user-error.ts";
+export * from "./watched-pods.ts";
 export * from "./workload.ts";
 export { amountsOf, mebibytes } from "./written-amounts.ts";
 export { runsOnOf, volumesMountedBy } from "./written-places.ts";

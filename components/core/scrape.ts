@@ -6,6 +6,8 @@ export interface Scrape {
   readonly pods: Readonly<Record<string, string>>;
   readonly port: number;
   readonly path: string;
+  /** Of the query. Default: none. */
+  readonly parameters?: Readonly<Record<string, string>>;
   /** A name in their certificate. Absent: plain HTTP. */
   readonly serverName?: string;
   /** The certificate that theirs is checked against. Default: the site's CA. */

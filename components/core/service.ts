@@ -21,6 +21,7 @@ import type { Bytes, Cpu } from "./quantity.ts";
 import type { Generated, Reference } from "./reference.ts";
 import type { SiteFacts } from "./site-facts.ts";
 import type { SourcePath } from "./source-path.ts";
+import type { WatchedPods } from "./watched-pods.ts";
 import type { Admission, Workload } from "./workload.ts";
 
 /** A folder of one node. */
@@ -211,9 +212,11 @@ export interface Service<Args = unknown> {
   privileges?(context: ServiceContext<Args>): Privileges;
   /** What a person is told of it where somebody measures: rules over what the site is measured by. Default: nothing. */
   alerts?(context: Pick<ClaimContext<Args>, "instance" | "namespace" | "args">): readonly Alert[];
-  scrape?(context: Pick<ClaimContext<Args>, "instance" | "namespace">): Scrape;
+  scrape?(context: Pick<ClaimContext<Args>, "instance" | "namespace" | "args">): Scrape;
   /** What people may look at of it where somebody measures, of all its instances. Absent: nothing. */
   readonly dashboard?: Dashboard;
+  /** Its pods. Without `alerts` it gets the general alert on them, and without a `dashboard` the general one. */
+  watched?(context: Pick<ClaimContext<Args>, "instance" | "namespace">): WatchedPods;
   /** What is known of its charts beyond what they render. Default: nothing. */
   readonly chartNotes?: ChartNotes;
   charts(context: ServiceContext<Args>): readonly ReleasePlan[];

@@ -42,10 +42,10 @@ const context = contextOf(probes, {
   site: siteFacts({ peers: [peer] }),
 });
 const claimed = probes.claims?.(context)[0]?.ask as ClaimOf<"metrics">;
-const rules = claimed.alerts.map(({ severity, summary, description, ...alert }): Alert => ({
+const rules = claimed.alerts.map(({ severity, summary, description, runbook, ...alert }): Alert => ({
   ...alert,
   labels: { severity },
-  annotations: { summary, description },
+  annotations: { summary, description, runbook_url: runbook as Alert["annotations"]["runbook_url"] },
 }));
 
 describe("the way to another site and to pages, by the real Blackbox exporter", function () {

@@ -5,6 +5,7 @@ import { listAt, mapAt, textAt } from "../../cli/lib/charts/kubernetes.ts";
 import { inOrder } from "../kits/in-order.ts";
 import { run, until } from "../kits/lab/command.ts";
 import { vault as vaultService } from "../../components/services/secrets/vault/definition.ts";
+import { dashboard } from "../../components/services/secrets/vault/metrics.ts";
 import { contextOf } from "../kits/proofs/site-facts.ts";
 import { afterwards } from "./afterwards.ts";
 import { fillUp, type Answer } from "./vault-api.ts";
@@ -13,8 +14,9 @@ import { siteOf } from "./default-stacks.ts";
 import { installMissing } from "./installed.ts";
 import { PodLab } from "../kits/pods/lab.ts";
 import type { Pod } from "../kits/pods/pod.ts";
-import { podProgramsMissing, requireAll } from "./programs.ts";
+import { packagesMissing, podProgramsMissing, requireAll } from "./programs.ts";
 import { renderedObject } from "./rendered.ts";
+import { firing, samplesOf, scrape } from "./vault-metrics.ts";
 import { VaultPods } from "./vault-pods.ts";
 
 const site = siteOf("site-a");
@@ -41,7 +43,11 @@ describe("Vault's cluster, by the real OpenBao, as Vault's chart starts it", fun
   let pods: readonly Pod[] = [];
 
   before(async function () {
-    requireAll(this, [...podProgramsMissing(), ...installMissing("vault")]);
+    requireAll(this, [
+      ...podProgramsMissing(),
+      ...installMissing("vault"),
+      ...packagesMissing({ promtool: "prometheus" }),
+    ]);
     const lab = await PodLab.create();
     later(() => lab.remove());
     server = await VaultPods.create(lab, { count: 3 });
@@ -124,6 +130,25 @@ describe("Vault's cluster, by the real OpenBao, as Vault's chart starts it", fun
     );
   });
 
+  const measured = (some = pods) => samplesOf(some, server.authority.certificate);
+
+  it("serves all that its dashboard asks for without a token, at the port for metrics alone", async () => {
+    for (const pod of pods) {
+      const { certificate } = server.authority;
+      assert.equal((await scrape(pod, certificate)).status, 200);
+      assert.notEqual((await scrape(pod, certificate, 8200)).status, 200);
+    }
+    const asked = JSON.stringify(dashboard).match(/vault_\w+/g) ?? [];
+    await until(
+      "all are reported",
+      async () => {
+        const names = [...(await measured()).keys()];
+        return asked.every((one) => names.some((name) => name.startsWith(`${one}{`)));
+      },
+      { timeoutMs: 60_000, everyMs: 500 },
+    );
+  });
+
   it("begins a new log before the volume is full, and goes on writing there", async () => {
     const leader = podOf(active()[0]);
     const log = join(leader?.volume("audit") ?? "", "audit.log");
@@ -139,8 +164,21 @@ describe("Vault's cluster, by the real OpenBao, as Vault's chart starts it", fun
     await fillUp(leader?.volume("audit") ?? "");
     assert.equal((await ask("GET", "kv/one")).status, 200);
     // And that is why: with one device it answers nothing.
+    const before = await measured();
     await attempt(leader, "audit", "disable", "stdout");
     assert.equal((await ask("GET", "kv/one")).status, 500);
+    assert.equal((await ask("GET", "kv/one", { pod: leader })).status, 500);
+    const own = (samples: typeof before) =>
+      new Map([...samples].filter(([name]) => name.includes(`"${leader?.spec.name}"`)));
+    const failing = { namespace: "vault", pod: leader?.spec.name ?? "" };
+    firing(
+      [own(before), own(await measured())],
+      [
+        { alert: "VaultAuditFailing", at: "5m", labels: [] },
+        { alert: "VaultAuditFailing", at: "8m", labels: [failing] },
+        { alert: "VaultWithoutLeader", at: "20m", labels: [] },
+      ],
+    );
     rmSync(join(leader?.volume("audit") ?? "", "filler"));
     await until("it answers again", async () => (await ask("GET", "kv/one")).status === 200);
     await vault(leader, ...step(/audit enable -path=stdout/));
@@ -231,6 +269,17 @@ describe("Vault's cluster, by the real OpenBao, as Vault's chart starts it", fun
     for (const value of ["by one alone", "again"]) {
       assert.notEqual((await ask("PUT", "kv/three", { body: { value }, pod: pods[2] })).status, 204);
     }
+  });
+
+  it("raises the alarm then, by what the last server reports", async () => {
+    const last = pods.slice(2);
+    const follows = async () => {
+      const states = [...(await measured(last))].filter(([name]) => name.startsWith("vault_core_active{"));
+      return states.length > 0 && states.every(([, value]) => value === 0);
+    };
+    await until("it says that it does not lead", follows, { timeoutMs: 90_000, everyMs: 500 });
+    const samples = await measured(last);
+    firing([samples, samples], [{ alert: "VaultWithoutLeader", at: "4m", labels: [{ namespace: "vault" }] }]);
   });
 
   const auditLog = (pod: Pod | undefined): string =>

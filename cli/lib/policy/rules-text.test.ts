@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { z } from "zod";
 import { spansIn, untyped } from "../../../tests/kits/schemas/typed.ts";
 import { service, site } from "../../../policy/fixtures/resources.ts";
 import { rules as packRules } from "../../../policy/rules.ts";
+import { anchorsOf } from "../../../tests/kits/anchors.ts";
 import { allRules } from "./all-rules.ts";
 import { rulesDocument, ruleText } from "./rules-text.ts";
 
@@ -34,9 +35,7 @@ describe("the table of rules", () => {
       const [file = "", anchor] = docs.split("#");
       assert.ok(existsSync(file), `${id}: ${docs}`);
       if (anchor === undefined) continue;
-      const anchors = [...readFileSync(file, "utf8").matchAll(/^#+ (.*)$/gm)].map(([, heading = ""]) =>
-        anchorOf(heading),
-      );
+      const anchors = anchorsOf(file);
       assert.ok(anchors.includes(anchor), `${id}: ${docs}, of ${anchors.join(" ")}`);
     }
   });
@@ -76,10 +75,3 @@ describe("the table of rules", () => {
     });
   });
 });
-
-/** As GitHub makes it of a heading. */
-const anchorOf = (heading: string): string =>
-  heading
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N} _-]/gu, "")
-    .replaceAll(" ", "-");

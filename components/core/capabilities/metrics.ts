@@ -41,6 +41,11 @@ const alert = z.strictObject({
   severity: z.enum(["info", "warning", "critical"]).default("warning").describe("How bad it is. Default: warning."),
   summary: z.string().min(1).describe("What a person reads first."),
   description: z.string().default("").describe("What it means and what to do. Default: nothing more."),
+  runbook: z
+    .string()
+    .regex(/^(https?:\/\/|docs\/)\S+$/, "a URL, or a path in this repository such as docs/photos.md#queue")
+    .optional()
+    .describe("Where it is written what to do: a URL, or a path below docs/ of this repository. Default: nowhere."),
 });
 
 const claim = z.strictObject({

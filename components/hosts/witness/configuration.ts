@@ -66,6 +66,7 @@ export function alertRules({ sites, silentSeconds }: WitnessPlan): string {
     annotations: {
       summary: `${name} is silent`,
       description: `The witness no longer hears from ${name}. Its power, internet, overlay or monitoring is down, so its own alerts may not arrive.`,
+      runbook_url: "docs/guide/alerts.md#between-sites",
     },
   }));
   return toYaml({ groups: [{ name: "witness", rules }] }).trimEnd();

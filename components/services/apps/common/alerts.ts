@@ -1,4 +1,4 @@
-import type { Alert } from "@isthmus/core";
+import { withoutReadyPod, type Alert } from "@isthmus/core";
 
 /** From kube-state-metrics: https://github.com/kubernetes/kube-state-metrics/tree/main/docs/metrics/workload */
 export function appAlerts({
@@ -7,21 +7,16 @@ export function appAlerts({
 }: Readonly<Record<"instance" | "namespace", string>>): readonly Alert[] {
   const own = `namespace="${namespace}",site=""`;
   const name = `=~"${instance}(-.+)?"`;
-  const noneOf = (kind: string, ready: string, wanted: string): string =>
-    `(kube_${kind}_${ready}{${own},${kind}${name}} == 0 and kube_${kind}_${wanted}{${own}} > 0)`;
   return [
     {
       alert: "AppDown",
-      expr: [
-        noneOf("deployment", "status_replicas_available", "spec_replicas"),
-        noneOf("statefulset", "status_replicas_ready", "replicas"),
-        noneOf("daemonset", "status_number_ready", "status_desired_number_scheduled"),
-      ].join(" or "),
+      expr: withoutReadyPod({ namespace, names: `${instance}(-.+)?` }),
       for: "5m",
       labels: { severity: "critical" },
       annotations: {
         summary: "{{ $labels.deployment }}{{ $labels.statefulset }}{{ $labels.daemonset }} has no ready pod",
         description: `Its node, disk or device may be missing. The events say why: kubectl -n ${namespace} describe pods`,
+        runbook_url: "docs/guide/apps.md#alerts",
       },
     },
     {
@@ -32,6 +27,7 @@ export function appAlerts({
       annotations: {
         summary: "{{ $labels.pod }} ran out of memory and was restarted",
         description: "Raise the app's memory in the stack file; its limit is twice that amount.",
+        runbook_url: "docs/guide/apps.md#alerts",
       },
     },
   ];

@@ -60,6 +60,7 @@ export function defineApp<Args extends CommonArgs>(definition: AppDefinition<Arg
       const restic = resticOf(context.args)?.restic;
       return [...appAlerts(context), ...(restic ? backupAlerts(context, restic) : [])];
     },
+    watched: ({ instance, namespace }) => ({ namespace, names: `${instance}(-.+)?` }),
     charts: () => [],
     objects: (context) => objectsOf(app(context)),
     afterwards: (context) => definition.afterwards?.(context) ?? [],

@@ -1,4 +1,4 @@
-import { defineService, singlePod, type ReleasePlan, type Workload } from "@isthmus/core";
+import { defineService, singlePod, wholeNamespace, type ReleasePlan, type Workload } from "@isthmus/core";
 import { charts } from "../pins.ts";
 import { privileges } from "./accounts.ts";
 import { check } from "./checks.ts";
@@ -20,6 +20,7 @@ export const litmus = defineService<Args>({
     podSecurity: Object.values(context.args.experiments).some(changesNetwork) ? "privileged" : "baseline",
   }),
   privileges,
+  watched: wholeNamespace,
   charts: (context) => [release(context)],
   objects: experimentObjects,
   afterwards: ({ namespace, args }) => [

@@ -2,6 +2,7 @@ import {
   defineService,
   gpuLabel,
   taintsOf,
+  wholeNamespace,
   type HostAccess,
   type ReleasePlan,
   type ServiceContext,
@@ -42,6 +43,7 @@ export const nvidiaDevicePlugin = defineService<Args>({
     ],
   }),
   chartNotes,
+  watched: wholeNamespace,
   charts: (context) => [release(context)],
   objects: () => [],
 });

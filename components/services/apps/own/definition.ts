@@ -1,12 +1,14 @@
 import {
+  addOnAlerts,
   asksForGpu,
-  keyText,
   below,
   capabilities,
   defineService,
+  keyText,
   opaqueSecret,
   quote,
   secret,
+  wholeNamespace,
   type Capability,
   type Claim,
   type ClaimableName,
@@ -78,8 +80,12 @@ export const own = defineService<OwnArgs>({
   privileges: ({ args }) => args.privileges,
   alerts: (context) => {
     const settings = resticOf(context.args)?.restic;
-    return settings === undefined ? [] : backupAlerts(context, settings);
+    return [
+      ...addOnAlerts(wholeNamespace(context)),
+      ...(settings === undefined ? [] : backupAlerts(context, settings)),
+    ];
   },
+  watched: wholeNamespace,
   charts: (context) => (context.args.chart === undefined ? [] : [release(context, context.args.chart)]),
   objects: (context) => [
     ...grantSecrets(context),

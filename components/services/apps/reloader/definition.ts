@@ -6,6 +6,7 @@ import {
   singlePod,
   unique,
   unknownServiceRule,
+  wholeNamespace,
   type Finding,
   type ReleasePlan,
   type ServiceContext,
@@ -57,6 +58,7 @@ export const reloader = defineService<Args>({
       why: "it watches Secrets, and restarts pods by changing their template",
     })),
   }),
+  watched: wholeNamespace,
   charts: (context) => [release(context)],
   objects: () => [],
 });

@@ -6,6 +6,7 @@ import {
   plainServer,
   singlePod,
   taintsOf,
+  wholeNamespace,
   type ObjectPlan,
   type Privileges,
   type Workload,
@@ -34,6 +35,7 @@ export const systemUpgradeController = defineService<Args>({
         summary: "The upgrade job {{ $labels.job_name }} has not finished in two hours",
       },
     ]),
+  watched: wholeNamespace,
   charts: () => [],
   objects: (context) => [planKind(context), ...accounts(context), ...controller(context), ...plans(context)],
 });

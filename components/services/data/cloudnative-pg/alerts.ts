@@ -67,6 +67,7 @@ const splitBrain = ({ namespace, args }: Instance): Alert[] =>
         annotations: {
           summary: `${name} here and ${cluster} at ${site} are both written`,
           description: `Stop the applications of one site now, and decide which database holds: the other one becomes its copy again (docs/guide/restore.md#keep-a-copy-of-a-database-at-another-site).`,
+          runbook_url: "docs/guide/restore.md#keep-a-copy-of-a-database-at-another-site",
         },
       },
     ];

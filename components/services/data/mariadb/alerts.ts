@@ -10,6 +10,7 @@ export const alerts: readonly Alert[] = [
       summary: "{{ $labels.statefulset }} does not serve",
       description:
         "Its databases cannot be reached. It says why: kubectl -n {{ $labels.namespace }} logs {{ $labels.statefulset }}-0 -c mariadb",
+      runbook_url: "docs/guide/alerts.md#mariadb",
     },
   },
   {
@@ -22,6 +23,7 @@ export const alerts: readonly Alert[] = [
       summary: "The last whole dump of all databases is {{ $value | humanizeDuration }} old",
       description:
         "The next one is tried at the usual time. The last one says why it failed: kubectl -n {{ $labels.namespace }} logs -l batch.kubernetes.io/job-name --all-containers",
+      runbook_url: "docs/guide/alerts.md#mariadb",
     },
   },
 ];

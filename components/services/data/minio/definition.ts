@@ -4,14 +4,12 @@ import {
   entryClaim,
   entryPort,
   entryUses,
-  entryService,
   fullName,
   generated,
   keptApart,
   nodesOpenTo,
   type Backup,
   type Footprint,
-  type ReleasePlan,
   type ServiceContext,
   type SiteExports,
   type Store,
@@ -24,24 +22,18 @@ import { accountFor, accountsOf, accountSecrets, ownersOf } from "./accounts.ts"
 import { checkBucketNames } from "./bucket-names.ts";
 import { checkCapacity, describeCapacity } from "./capacity.ts";
 import { isShared } from "./buckets.ts";
+import { consoleAdmits, consoleClaims, consoleSteps, consoleUses, loginAuthority, loginSecret } from "./console.ts";
 import { claimsOfCopies, partnersOf } from "./copies.ts";
-import {
-  authoritiesOfPartners,
-  copiesObjects,
-  copiesPods,
-  exportedCopies,
-  fingerprintsOfPartners,
-} from "./copies-job.ts";
+import { authoritiesOfPartners, copiesObjects, copiesPods, exportedCopies } from "./copies-job.ts";
 import { quorumOf } from "./erasure-set.ts";
-import { confined, jobValues, settingsScript } from "./job-values.ts";
+import { settingsScript } from "./job-values.ts";
 import { checkMinio, erasureSetOf, membersBySite, minioSchema, type MinioArgs } from "./schema.ts";
-import { minioNames, minioObjects, storeService } from "./objects.ts";
-import { charts } from "../pins.ts";
+import { minioNames, minioObjects, storePort as port, storeService } from "./objects.ts";
+import { release } from "./release.ts";
 import { chartNotes } from "./chart-notes.ts";
 
 type Context = ServiceContext<MinioArgs>;
 
-const port = 9000;
 /**
  * The first requests after a node stops answering wait for it: for up to 41 s in our tests (facts/failures/minio.json). Upstream calls that
  * intended: https://github.com/minio/minio/issues/8531
@@ -68,13 +60,14 @@ export const minio = defineService<MinioArgs>({
   },
   schema: minioSchema,
   requires: ({ drives }) => ["certificates", ...(drives === "local-path" ? [] : (["volumes"] as const))],
-  claims: ({ instance, args, from }) => [
-    entryClaim(args.reach, {
-      id: instance,
-      hostName: args.hostName,
+  claims: (context) => [
+    entryClaim(context.args.reach, {
+      id: context.instance,
+      hostName: context.args.hostName,
       srv: { name: "_https._tcp", port },
-      from: below(from, "reach"),
+      from: below(context.from, "reach"),
     }),
+    ...consoleClaims(context),
   ],
   passesOn: claimsOfCopies,
   provides: ["objectStore"],
@@ -87,7 +80,7 @@ export const minio = defineService<MinioArgs>({
       return { ...offered(context), bucket, accessKey: name, secretKey: generated(secret, "password") };
     },
   }),
-  afterwards: describeCapacity,
+  afterwards: (context) => [...describeCapacity(context), ...consoleSteps(context)],
   alerts: () => alerts,
   dashboard,
   scrape: (context) => ({
@@ -106,7 +99,8 @@ export const minio = defineService<MinioArgs>({
   chartNotes,
   charts: (context) => [release(context)],
   objects: (context) => [
-    ...minioObjects(context, authoritiesOfPartners(context)),
+    ...minioObjects(context, { ...authoritiesOfPartners(context), ...loginAuthority(context) }),
+    ...loginSecret(context),
     ...accountSecrets(context),
     settingsScript(context),
     ...copiesObjects(context),
@@ -155,6 +149,7 @@ function servers(context: Context): Workload {
       // An address of its own is announced; assigning it anew is not needed.
       ...entryUses(args.reach).map((capability) => ({ capability, to: ["read"] }) as const),
       ...(args.drives === "local-path" ? [] : [{ capability: "volumes", to: ["start", "read", "write"] } as const]),
+      ...consoleUses(args),
     ],
     reads: { kind: "atLeast", members: quorum.readMembers, timeout },
     writes: { kind: "atLeast", members: quorum.writeMembers, timeout },
@@ -167,7 +162,7 @@ function servers(context: Context): Workload {
     runsOn: keptApart({ byNode: enough }),
     stores: driveOf(context),
     // Other sites come by the nodes' own ports, which no policy can tell from others: the store asks everybody for a key.
-    admits: [{ port, from: ["anybody"] }],
+    admits: [{ port, from: ["anybody"] }, ...consoleAdmits(args)],
     // Servers find one another by name, each by its own.
     reaches: [{ to: `${instance}/server`, port, protocol: "TCP", tls: true, address: "perMember" }],
   };
@@ -216,53 +211,6 @@ function driveOf(context: Context): Store {
 
 function twice(memory: MinioArgs["memory"]): MinioArgs["memory"] {
   return `${Number(memory.slice(0, -2)) * 2}${memory.slice(-2) as "Mi" | "Gi" | "Ti"}`;
-}
-
-function release(context: Context): ReleasePlan {
-  const { instance, namespace, args, needs } = context;
-  const names = minioNames(instance);
-  const set = erasureSetOf(context);
-  const spare = Math.max(1, set.members - quorumOf(set).writeMembers);
-  return {
-    name: instance,
-    namespace,
-    chart: charts.minio,
-    timeout: "10m",
-    after: ["certificate", "trusted-ca", "root", "settings", ...accountSecrets(context).map(({ id }) => id)].map(
-      (id) => `object/${id}`,
-    ),
-    values: {
-      fullnameOverride: instance,
-      mode: "distributed",
-      drivesPerNode: args.drivesPerMember,
-      pools: 1,
-      existingSecret: names.root,
-      // Servers read it at their start only.
-      podAnnotations: { "isthmus.dev/root": generated(names.root, "fingerprint"), ...fingerprintsOfPartners(context) },
-      tls: { enabled: true, certSecret: names.tls, publicCrt: "tls.crt", privateKey: "tls.key" },
-      trustedCertsSecret: names.trusted,
-      persistence: { enabled: true },
-      service: { ...entryService(args.reach, instance, needs), port: String(port) },
-      // No console: everything is set up here.
-      environment: { MINIO_STORAGE_CLASS_STANDARD: `EC:${set.parity}`, MINIO_BROWSER: "off" },
-      podDisruptionBudget: { enabled: true, maxUnavailable: spare },
-      containerSecurityContext: confined,
-      // The lists replace the chart's own, which has a user with a known password.
-      ...jobValues(context),
-    },
-    pods: {
-      server: {
-        replicas: "replicas",
-        requests: "resources.requests",
-        limits: "resources.limits",
-        affinity: "affinity",
-        tolerations: "tolerations",
-        priority: "priorityClassName",
-        storageSize: "persistence.size",
-        storageClass: "persistence.storageClass",
-      },
-    },
-  };
 }
 
 function exported(context: Context): Partial<SiteExports> {

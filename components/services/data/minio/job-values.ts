@@ -4,6 +4,7 @@ import { generated, type ObjectPlan, type ServiceContext } from "@isthmus/core";
 import type { Account } from "./account.ts";
 import { accountsOf, passwordKey } from "./accounts.ts";
 import { bucketsOf, type Bucket, type ClaimContext } from "./buckets.ts";
+import { peoplePolicies } from "./console.ts";
 import { partnersOf } from "./copies.ts";
 import type { MinioArgs } from "./schema.ts";
 
@@ -43,7 +44,7 @@ export function jobValues(context: ClaimContext) {
       versioning: keepDeleted !== undefined,
       objectlocking: locked,
     })),
-    policies: accounts.map(({ name, statements }) => ({ name, statements })),
+    policies: [...accounts.map(({ name, statements }) => ({ name, statements })), ...peoplePolicies(context.args)],
     users: accounts.map(({ name, secret }) => ({
       accessKey: name,
       existingSecret: secret,

@@ -4,13 +4,15 @@ import {
   opaqueSecret,
   servingCertificate,
   type ObjectPlan,
-  type Reference,
   type ServiceContext,
   type TlsServer,
 } from "@isthmus/core";
 import { membersBySite, type MinioArgs } from "./schema.ts";
 
 type Context = ServiceContext<MinioArgs>;
+
+/** Of the S3 API. */
+export const storePort = 9000;
 
 /** Names of the Secrets; the root one is also that of its generated password. */
 export const minioNames = (instance: string) => ({
@@ -19,8 +21,8 @@ export const minioNames = (instance: string) => ({
   trusted: `${instance}-trusted-ca`,
 });
 
-/** `authorities`: of other stores that it speaks to, by name. */
-export function minioObjects(context: Context, authorities: Readonly<Record<string, Reference>>): ObjectPlan[] {
+/** `authorities`: of others that it speaks to, by name. */
+export function minioObjects(context: Context, authorities: Readonly<Record<string, unknown>>): ObjectPlan[] {
   const { instance, needs } = context;
   const names = minioNames(instance);
   return [

@@ -89,6 +89,15 @@ const fields = z.strictObject({
     .max(3650)
     .default(30)
     .describe("For how many days deleted and overwritten objects of backups can be restored. Default: 30."),
+  login: z
+    .strictObject({
+      hostName: shapes.hostName.describe("The console's name at the private ingress, such as minio.site-a.home.arpa."),
+      admins: z.array(shapes.loginGroup).min(1).describe("Groups whose people administer it, with all buckets."),
+    })
+    .optional()
+    .describe(
+      "Turns its web console on, where people log in with their account of the site: { hostName: minio.site-a.home.arpa, admins: [admins] }. Default: it has no console.",
+    ),
 });
 
 export const minioSchema = withMovedKeys(fields, movedToReach);

@@ -11,6 +11,7 @@ export const alerts: readonly Alert[] = [
     annotations: {
       summary: "{{ $labels.name }} is not as its repository has it: {{ $labels.sync_status }}",
       description: "What to do: docs/guide/gitops.md#when-something-is-wrong",
+      runbook_url: "docs/guide/gitops.md#when-something-is-wrong",
     },
   },
   {
@@ -21,6 +22,7 @@ export const alerts: readonly Alert[] = [
     annotations: {
       summary: "{{ $labels.name }} is not healthy: {{ $labels.health_status }}",
       description: "What to do: docs/guide/gitops.md#when-something-is-wrong",
+      runbook_url: "docs/guide/gitops.md#when-something-is-wrong",
     },
   },
 ];

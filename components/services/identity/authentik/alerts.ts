@@ -13,6 +13,7 @@ export const alerts: readonly Alert[] = [
       summary: "Nobody can log in by {{ $labels.deployment }}",
       description:
         "Who is logged in to an application stays so. It says why: kubectl -n {{ $labels.namespace }} logs deployment/{{ $labels.deployment }}. Ways in without it: docs/guide/identity.md#when-it-is-down",
+      runbook_url: "docs/guide/identity.md#when-it-is-down",
     },
   },
   {
@@ -24,6 +25,7 @@ export const alerts: readonly Alert[] = [
       summary: "New people and applications wait for {{ $labels.deployment }}",
       description:
         "Logins go on. What the stack file says of people and applications is not taken up: docs/guide/identity.md#when-something-is-not-taken-up",
+      runbook_url: "docs/guide/identity.md#when-something-is-not-taken-up",
     },
   },
 ];

@@ -1,4 +1,4 @@
-import { below, defineService, type Claim, type ClaimContext, type Generated } from "@isthmus/core";
+import { below, defineService, wholeNamespace, type Claim, type ClaimContext, type Generated } from "@isthmus/core";
 import { alerts } from "./alerts.ts";
 import { grantLogin } from "./applications.ts";
 import { chartNotes } from "./chart-notes.ts";
@@ -28,6 +28,7 @@ export const authentik = defineService<Args>({
   generates,
   alerts: () => alerts,
   chartNotes,
+  watched: wholeNamespace,
   charts: (context) => [authentikRelease(context)],
   objects: authentikObjects,
   afterwards,

@@ -45,6 +45,7 @@ export const calico = defineService<z.infer<typeof schema>>({
   footprint: ({ site }) => footprint(site),
   privileges: ({ namespace }) => privileges(namespace),
   chartNotes,
+  watched: () => ({ namespace: "calico-system" }),
   charts: ({ namespace, site, args }) => releases({ namespace, podCidr: site.kubernetes.podCidr, mtu: args.mtu }),
   objects: () => [],
 });

@@ -10,6 +10,7 @@ export const alerts: readonly Alert[] = [
       summary: "The certificate {{ $labels.namespace }}/{{ $labels.name }} expires within 14 days",
       description:
         "It should have been renewed 30 days before. Look at its Certificate and CertificateRequest objects.",
+      runbook_url: "docs/guide/alerts.md#certificates",
     },
   },
 ];

@@ -33,6 +33,7 @@ export const coredns = defineService({
   }),
   grants: () => ({ dns: () => ({}) }),
   footprint: (context) => ({ workloads: [servers(context)], podSecurity: "privileged", looksNamesUp: false }),
+  watched: () => ({ namespace: "kube-system", names: "coredns" }),
   charts: () => [],
   objects: (context) => (membersOf(context) > 1 ? [atLeastTwo(context)] : []),
 });

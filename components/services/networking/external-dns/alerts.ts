@@ -11,6 +11,7 @@ export const alerts: readonly Alert[] = [
       summary: "{{ $value }} names in {{ $labels.domain }} belong to somebody else, and stay as they are",
       description:
         "The zone has records of that name that are not this site's. Remove them there, with the TXT record beside them, or give the service another name.",
+      runbook_url: "docs/guide/alerts.md#externaldns",
     },
   },
   {
@@ -22,6 +23,7 @@ export const alerts: readonly Alert[] = [
       summary: "ExternalDNS could not write names for a quarter of an hour",
       description:
         "The zone may refuse the key, or be out of reach. The reason is in its log: kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }}",
+      runbook_url: "docs/guide/alerts.md#externaldns",
     },
   },
 ];

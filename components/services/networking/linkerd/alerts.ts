@@ -10,6 +10,7 @@ export const alerts: readonly Alert[] = [
       summary: "No new pod of the mesh starts without {{ $labels.deployment }}",
       description:
         "Those that run go on for a day, until their certificates are over. What to do: docs/guide/mesh.md#when-it-is-down",
+      runbook_url: "docs/guide/mesh.md#when-it-is-down",
     },
   },
   {
@@ -21,6 +22,7 @@ export const alerts: readonly Alert[] = [
       summary: "The authority of the mesh is over within 21 days, and was not renewed",
       description:
         "Then no pod of the mesh reaches another one. What to do: docs/guide/mesh.md#when-a-certificate-is-not-renewed",
+      runbook_url: "docs/guide/mesh.md#when-a-certificate-is-not-renewed",
     },
   },
   {
@@ -32,6 +34,7 @@ export const alerts: readonly Alert[] = [
     annotations: {
       summary: "The trust anchor {{ $labels.configmap }} is more than 8 years old, and is over after 10",
       description: "Put another one in its place: docs/guide/mesh.md#another-trust-anchor",
+      runbook_url: "docs/guide/mesh.md#another-trust-anchor",
     },
   },
 ];

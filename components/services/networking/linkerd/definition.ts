@@ -1,4 +1,4 @@
-import { defineService } from "@isthmus/core";
+import { defineService, wholeNamespace } from "@isthmus/core";
 import { alerts } from "./alerts.ts";
 import { anchorKeys, authorities } from "./anchors.ts";
 import { chartNotes } from "./chart-notes.ts";
@@ -34,6 +34,7 @@ export const linkerd = defineService<Args>({
   }),
   alerts: () => alerts,
   chartNotes,
+  watched: wholeNamespace,
   charts: linkerdReleases,
   objects: (context) => [...authorities(context), ...webhookCertificates(context)],
 });

@@ -26,6 +26,7 @@ export const serviceLb = defineService({
     loadBalancer: () => ({ annotations: {}, addresses: site.topology.nodes.map(({ address }) => address) }),
   }),
   footprint: () => ({ workloads: [], podSecurity: "privileged", looksNamesUp: false }),
+  watched: () => ({ namespace: "kube-system", names: "svclb-.+" }),
   charts: () => [],
   objects: () => [],
 });

@@ -47,6 +47,7 @@ export const k3sTraefik = defineService<Args>({
   grants: (context) => grants(asTraefik(context)),
   footprint: (context) => ({ workloads: [workload(asTraefik(context))], podSecurity: "privileged" }),
   dashboard,
+  watched: () => ({ namespace: "kube-system", names: "traefik" }),
   charts: () => [],
   objects: (context) => [config, tlsOptions, routeObjects].flatMap((make) => make(asTraefik(context))),
 });

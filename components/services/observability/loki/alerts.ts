@@ -11,6 +11,7 @@ export const alerts: readonly Alert[] = [
       summary: "Loki discards {{ $value | humanize }} lines a second: {{ $labels.reason }}",
       description:
         'rate_limited: a program writes more than Loki takes. Find it in Grafana by `topk(5, sum by (namespace, pod) (bytes_over_time({namespace=~".+"}[1h])))`.',
+      runbook_url: "docs/guide/alerts.md#loki",
     },
   },
   {
@@ -22,6 +23,7 @@ export const alerts: readonly Alert[] = [
       summary: "Loki cannot write to its bucket",
       description:
         "New logs wait on its volume, which holds them for some hours. Look at the object store, and at the account of the bucket.",
+      runbook_url: "docs/guide/alerts.md#loki",
     },
   },
 ];

@@ -53,6 +53,25 @@ describe("alert rules", () => {
       );
     });
 
+    it("tell of a disk that will be full within a week, and not of one that is stable, slow or mostly free", () => {
+      const disk = (instance: string, free: string) => ({
+        [`node_filesystem_avail_bytes{instance="${instance}"}`]: free,
+        [`node_filesystem_size_bytes{instance="${instance}"}`]: "100000x500",
+      });
+      firing(
+        {
+          ...disk("fills", "39000-5x500"),
+          ...disk("stable", "20000x500"),
+          ...disk("slow", "39000-1x500"),
+          ...disk("free", "90000-20x500"),
+        },
+        [
+          { alert: "NodeDiskFillsUp", at: "5h", labels: [] },
+          { alert: "NodeDiskFillsUp", at: "7h", labels: [{ instance: "fills" }] },
+        ],
+      );
+    });
+
     it("tell of a node that is nearly full because its pods use more than they request", () => {
       const node = (name: string, { used, requested }: Record<"used" | "requested", number>) => {
         const pod = (which: string) => `namespace="shop",pod="${which}-${name}"`;

@@ -59,9 +59,13 @@ function siteConnectivityLost(site: string): Alert {
     annotations: {
       summary: `${site} cannot be reached`,
       description: `Nothing could be fetched from ${site} for 5 minutes: the link, the site or its monitoring is away. Backups to it wait.`,
+      runbook_url: "docs/guide/alerts.md#between-sites",
     },
   };
 }
+
+const disks = '{site="",fstype!~"tmpfs|ramfs|overlay|squashfs"}';
+const freeOfDisk = `node_filesystem_avail_bytes${disks} / node_filesystem_size_bytes${disks}`;
 
 const nodeAlerts: readonly Alert[] = [
   {
@@ -72,6 +76,7 @@ const nodeAlerts: readonly Alert[] = [
     annotations: {
       summary: "{{ $labels.instance }} is down",
       description: "The node has not answered for 2 minutes.",
+      runbook_url: "docs/guide/alerts.md#nodes",
     },
   },
   {
@@ -82,17 +87,31 @@ const nodeAlerts: readonly Alert[] = [
     annotations: {
       summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its memory left",
       description: "Less than 20 % has been available for 5 minutes.",
+      runbook_url: "docs/guide/alerts.md#nodes",
     },
   },
   {
     alert: "NodeDiskLow",
-    expr: 'node_filesystem_avail_bytes{site="",fstype!~"tmpfs|ramfs|overlay|squashfs"} / node_filesystem_size_bytes{site="",fstype!~"tmpfs|ramfs|overlay|squashfs"} < 0.15',
+    expr: `${freeOfDisk} < 0.15`,
     for: "5m",
     labels: { severity: "warning" },
     annotations: {
       summary: "{{ $labels.mountpoint }} of {{ $labels.instance }} has {{ $value | humanizePercentage }} left",
       description:
         "Less than 15 % has been free for 5 minutes. Longhorn places no copies on a disk that is nearly full.",
+      runbook_url: "docs/guide/alerts.md#nodes",
+    },
+  },
+  {
+    // The chart's own rules look a day ahead; a new disk takes longer to get.
+    alert: "NodeDiskFillsUp",
+    expr: `predict_linear(node_filesystem_avail_bytes${disks}[1d], 7 * 86400) < 0 and ${freeOfDisk} < 0.4`,
+    for: "6h",
+    labels: { severity: "warning" },
+    annotations: {
+      summary: "{{ $labels.mountpoint }} of {{ $labels.instance }} will be full within a week",
+      description: "At the pace of the last day. Less than 40 % of it is free.",
+      runbook_url: "docs/guide/alerts.md#nodes",
     },
   },
 ];
@@ -106,6 +125,7 @@ const etcdAlerts: readonly Alert[] = [
     annotations: {
       summary: "etcd on {{ $labels.instance }} has no leader",
       description: "The cluster changes nothing until a majority of its servers is back; pods that run go on.",
+      runbook_url: "docs/guide/alerts.md#etcd",
     },
   },
 ];

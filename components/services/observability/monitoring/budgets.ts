@@ -29,6 +29,7 @@ export const budgetAlert: Alert = {
     summary: "Pods on {{ $labels.node }} use {{ $value | humanizePercentage }} of its memory, more than they request",
     description:
       "The dashboard Applications shows which ones. Raise their memory in the stack file: preview then says whether they still fit.",
+    runbook_url: "docs/guide/alerts.md#nodes",
   },
 };
 

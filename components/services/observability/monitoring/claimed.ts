@@ -1,6 +1,6 @@
-import type { Alert, Claimed, ObjectPlan } from "@isthmus/core";
+import type { Claimed, ObjectPlan } from "@isthmus/core";
 import { forGrafana } from "./dashboards.ts";
-import { monitoringNames, type MonitoringContext } from "./schema.ts";
+import { monitoringNames, runbookUrl, type MonitoringContext } from "./schema.ts";
 
 /** What services claim: their pods are measured, and their alerts and dashboards stand beside ours. */
 export function claimedObjects(context: MonitoringContext): ObjectPlan[] {
@@ -53,17 +53,25 @@ export const podMonitor = (
 
 type Ask = NonNullable<Claim["ask"]["targets"][number]["asks"]>[number];
 
+/** Prometheus takes a list for each. */
+export const asParams = (parameters: Ask["parameters"]) =>
+  Object.fromEntries(Object.entries(parameters).map(([name, value]) => [name, [value]]));
+
 const asked = ({ parameters, labels }: Ask) => ({
-  params: Object.fromEntries(Object.entries(parameters).map(([name, value]) => [name, [value]])),
+  params: asParams(parameters),
   relabelings: Object.entries(labels).map(([targetLabel, replacement]) => ({ targetLabel, replacement })),
 });
 
 function rules(context: MonitoringContext, { id, ask, from }: Claim): ObjectPlan[] {
   if (ask.alerts.length === 0) return [];
-  const written = ask.alerts.map(({ severity, summary, description, ...alert }): Alert => ({
+  const written = ask.alerts.map(({ severity, summary, description, runbook, ...alert }) => ({
     ...alert,
     labels: { severity },
-    annotations: { summary, description },
+    annotations: {
+      summary,
+      description,
+      ...(runbook !== undefined && { runbook_url: runbookUrl(context.args, runbook) }),
+    },
   }));
   return [
     {

@@ -1,4 +1,4 @@
-import type { Dashboard, ObjectPlan, Panel, Values } from "@isthmus/core";
+import { hashOf, type Dashboard, type ObjectPlan, type Panel, type Values } from "@isthmus/core";
 import { backupDashboard } from "./backup-ages.ts";
 import { budgetDashboard } from "./budgets.ts";
 import type { MonitoringContext } from "./schema.ts";
@@ -74,7 +74,7 @@ export function dashboardObjects({ instance, namespace, args, site, from }: Moni
 
 /** Grafana's own form: https://grafana.com/docs/grafana/latest/visualizations/dashboards/build-dashboards/view-dashboard-json-model/ */
 const pageOf = ({ name, title, panels }: Dashboard): Values => ({
-  uid: `isthmus-${name}`,
+  uid: uidOf(`isthmus-${name}`),
   title,
   tags: ["isthmus"],
   schemaVersion: 39,
@@ -84,6 +84,9 @@ const pageOf = ({ name, title, panels }: Dashboard): Values => ({
   time: { from: "now-6h", to: "now" },
   panels: panels.map(panelOf),
 });
+
+/** Grafana refuses one of more than 40 characters, and names of instances may be longer. */
+const uidOf = (name: string): string => (name.length <= 40 ? name : `${name.slice(0, 31)}-${hashOf(name).slice(0, 8)}`);
 
 /** Two in each row of 24 columns. */
 const size = { w: 12, h: 8 } as const;

@@ -7,6 +7,7 @@ import {
   type ClaimContext,
   type Footprint,
   type Generated,
+  wholeNamespace,
 } from "@isthmus/core";
 import { federationExports, federationPort } from "./federation.ts";
 import {
@@ -53,6 +54,7 @@ export const monitoring = defineService<MonitoringArgs>({
   generates,
   alerts: ({ args }) => (args.history === undefined ? [] : historyAlerts),
   chartNotes,
+  watched: wholeNamespace,
   charts: (context) => [crdsRelease(context), stackRelease(context)],
   objects: monitoringObjects,
   exports: (context) => ({ ...federationExports(context), ...exchangeExports(context) }),

@@ -56,6 +56,11 @@ describe("monitoring", () => {
     }
   });
 
+  it("links alerts to their runbooks where it is told where the repository is", () => {
+    const text = JSON.stringify(objects({ runbooksAt: "https://git.example.com/lab/blob/main/" }).get("isthmus-rules"));
+    assert.ok(text.includes('"runbook_url":"https://git.example.com/lab/blob/main/docs/guide/alerts.md#nodes"'));
+  });
+
   it("alarms when the other site cannot be reached, by the job that fetches from it", () => {
     const job = getAt(objects().get("fetch-site-b"), "spec.jobName");
     const text = JSON.stringify(objects().get("isthmus-rules"));

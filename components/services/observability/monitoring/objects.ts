@@ -5,7 +5,7 @@ import { dashboardObjects } from "./dashboards.ts";
 import { federationObjects } from "./federation.ts";
 import { loginObjects } from "./grafana-login.ts";
 import { historyObjects } from "./history/objects.ts";
-import { fetchJob, monitoringNames, urlsOfAlerts, type MonitoringContext } from "./schema.ts";
+import { fetchJob, monitoringNames, runbookUrl, urlsOfAlerts, type MonitoringContext } from "./schema.ts";
 import { scrapeObjects } from "./scrapes.ts";
 
 export function monitoringObjects(context: MonitoringContext): ObjectPlan[] {
@@ -56,7 +56,10 @@ function rules(context: MonitoringContext): ObjectPlan {
     snapshots: site.kubernetes.snapshots,
     retentionMinutes: toSeconds(args.retention) / 60,
     services: site.alerts,
-  });
+  }).map(({ annotations, ...rule }) => ({
+    ...rule,
+    annotations: { ...annotations, runbook_url: runbookUrl(args, annotations.runbook_url) },
+  }));
   return operated(context, "isthmus-rules", {
     apiVersion: "monitoring.coreos.com/v1",
     kind: "PrometheusRule",

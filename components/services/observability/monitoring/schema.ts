@@ -5,6 +5,7 @@ import {
   movedToReach,
   refuseNfs,
   shapes,
+  urlShape,
   withMovedKeys,
   type Finding,
   type ServiceContext,
@@ -31,6 +32,11 @@ export const monitoringSchema = z.strictObject({
   retention: shapes.days
     .default("15d")
     .describe("How long metrics are kept, in days. Default: 15d; less if the volume is full earlier."),
+  runbooksAt: urlShape({ protocol: /^https?$/, error: "a URL such as https://github.com/you/homelab/blob/main" })
+    .optional()
+    .describe(
+      "Where a browser shows the files of this repository, such as https://github.com/you/homelab/blob/main: alerts link to their runbooks there. Default: they name the file.",
+    ),
   size: shapes.bytes
     .default("20Gi")
     .describe("Size of the volume for metrics. Default: 20Gi. It can grow, not shrink."),
@@ -159,3 +165,7 @@ export function grafanaUrl(
   const { overlayPort } = needs.get(`ingress/${exposure}`);
   return `https://${hostName}${overlayPort === undefined ? "" : `:${overlayPort}`}`;
 }
+
+/** A path in the repository becomes a link, where it is known where that is. */
+export const runbookUrl = ({ runbooksAt }: Pick<MonitoringArgs, "runbooksAt">, runbook: string): string =>
+  runbooksAt === undefined || URL.canParse(runbook) ? runbook : `${runbooksAt.replace(/\/$/, "")}/${runbook}`;

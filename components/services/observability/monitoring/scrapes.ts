@@ -1,5 +1,5 @@
 import { opaqueSecret, type ObjectPlan, type SiteFacts, type Values } from "@isthmus/core";
-import { podMonitor } from "./claimed.ts";
+import { asParams, podMonitor } from "./claimed.ts";
 import type { MonitoringContext } from "./schema.ts";
 import { proxyUrl, scrapeProxyObjects } from "./scrape-proxy.ts";
 
@@ -32,11 +32,12 @@ export function scrapeObjects(context: MonitoringContext): ObjectPlan[] {
 }
 
 function monitorOf(context: MonitoringContext, scraped: Scraped): ObjectPlan {
-  const { instance, namespace, pods, port, path, serverName, asksForToken, throughProxy } = scraped;
+  const { instance, namespace, pods, port, path, parameters, serverName, asksForToken, throughProxy } = scraped;
   const secret = { name: `${context.instance}-${caId(scraped)}`, key: "ca.crt" };
   const endpoint = {
     portNumber: port,
     path,
+    ...(parameters && { params: asParams(parameters) }),
     ...(serverName === undefined ? {} : { scheme: "https", tlsConfig: { serverName, ca: { secret } } }),
     ...(throughProxy && { proxyUrl: proxyUrl(context, port) }),
   };

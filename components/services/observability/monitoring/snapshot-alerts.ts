@@ -30,6 +30,7 @@ export function snapshotAlerts(snapshots: SnapshotFacts, retentionMinutes: numbe
     annotations: {
       summary: `{{ $labels.instance }} has ${where} no snapshot of etcd for ${inWords(oldestMinutes)}`,
       description: `kubernetes.snapshots.schedule lets ${inWords(pauseMinutes)} pass between two at most. What is wrong: ${isthmus} status.`,
+      runbook_url: "docs/guide/alerts.md#etcd",
     },
   });
   // One hour more than a pause: until the next one is there, the last one counts.
@@ -42,6 +43,7 @@ export function snapshotAlerts(snapshots: SnapshotFacts, retentionMinutes: numbe
     annotations: {
       summary: "{{ $labels.instance }} could not bring its last snapshot of etcd to the object store",
       description: `${isthmus} status tells what k3s recorded of it, ${isthmus} snapshot tries it again.`,
+      runbook_url: "docs/guide/alerts.md#etcd",
     },
   };
   return [stopped("local", "taken"), ...(stored ? [stopped("s3", "brought to the object store"), failed] : [])];

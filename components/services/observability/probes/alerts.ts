@@ -13,6 +13,7 @@ export const alertsOf = ({ slow }: Pick<Args, "slow">): Alerts => [
     summary: "No node of {{ $labels.peer }} answers",
     description:
       "For 5 minutes none did: the link between the sites, the power there, or the internet at either end is away. Where a node answers and SiteConnectivityLost fires, it is the other site's monitoring.",
+    runbook: "docs/guide/alerts.md#between-sites",
   },
   {
     alert: "LinkLosesPackets",
@@ -22,6 +23,7 @@ export const alertsOf = ({ slow }: Pick<Args, "slow">): Alerts => [
     summary: "{{ $value | humanizePercentage }} of the packets to {{ $labels.peer }} are answered",
     description:
       "Backups and copies between the sites get slow, and connections break. Look at the router and the upstream at both ends.",
+    runbook: "docs/guide/alerts.md#between-sites",
   },
   {
     alert: "LinkSlow",
@@ -30,6 +32,7 @@ export const alertsOf = ({ slow }: Pick<Args, "slow">): Alerts => [
     severity: "warning",
     summary: "The way to {{ $labels.peer }} and back takes {{ $value | humanizeDuration }}",
     description: "The link is full, or an overlay has no direct way and goes by a relay.",
+    runbook: "docs/guide/alerts.md#between-sites",
   },
   {
     alert: "PageDown",
@@ -38,6 +41,7 @@ export const alertsOf = ({ slow }: Pick<Args, "slow">): Alerts => [
     severity: "critical",
     summary: "{{ $labels.page }} does not answer",
     description: "For 5 minutes it gave no answer, an error, or a certificate that is not trusted.",
+    runbook: "docs/guide/alerts.md#pages",
   },
   {
     alert: "PageCertificateEnds",
@@ -47,5 +51,6 @@ export const alertsOf = ({ slow }: Pick<Args, "slow">): Alerts => [
     summary: "The certificate of {{ $labels.page }} ends in {{ $value | humanizeDuration }}",
     description:
       "It should have been renewed by now. cert-manager tells why not: kubectl get certificates,challenges -A",
+    runbook: "docs/guide/alerts.md#certificates",
   },
 ];

@@ -10,6 +10,7 @@ export const alerts: readonly Alert[] = [
     annotations: {
       summary: "Harbor's {{ $labels.component }} is not well",
       description: "Images may not be pulled or pushed. What to do: docs/guide/registry.md#when-it-is-ill",
+      runbook_url: "docs/guide/registry.md#when-it-is-ill",
     },
   },
   {
@@ -21,6 +22,19 @@ export const alerts: readonly Alert[] = [
     annotations: {
       summary: "{{ $labels.project_name }} has used {{ $value | humanizePercentage }} of its quota",
       description: "Beyond it nobody can push. What to do: docs/guide/registry.md#when-it-is-ill",
+      runbook_url: "docs/guide/registry.md#when-it-is-ill",
+    },
+  },
+  {
+    alert: "HarborReplicationFailing",
+    // Counted in src/jobservice/runner/redis.go. A replica tries again every five minutes.
+    expr: 'sum by (namespace) (increase(harbor_jobservice_task_total{type="REPLICATION",status="fail",site=""}[15m])) > 0',
+    for: "30m",
+    labels: { severity: "warning" },
+    annotations: {
+      summary: "Harbor has failed to copy images for half an hour",
+      description: "The replica lacks them. What to do: docs/guide/registry.md#when-it-is-ill",
+      runbook_url: "docs/guide/registry.md#when-it-is-ill",
     },
   },
 ];

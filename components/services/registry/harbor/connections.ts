@@ -1,4 +1,5 @@
 import { inUrl, joined, opaqueSecret, type ObjectPlan } from "@isthmus/core";
+import { loginGrant } from "./login.ts";
 import { claimed, secretsOf } from "./names.ts";
 import type { Context } from "./schema.ts";
 
@@ -55,7 +56,7 @@ export function bucketSecret(context: Context): ObjectPlan {
 /** Whose certificates its servers trust beside the public ones: the site's own CA, and those of what it was granted. */
 export function authoritiesSecret(context: Context): ObjectPlan {
   const { database: postgres, cache, bucket } = grantsOf(context);
-  const all = [context.needs.get("certificates").ca, postgres.ca, cache.ca, bucket.ca];
+  const all = [context.needs.get("certificates").ca, postgres.ca, cache.ca, bucket.ca, loginGrant(context)?.ca];
   const each = all.filter((ca, index) => ca !== undefined && isFirst(all, index));
   const data = { "ca.crt": joined(...each.flatMap((ca) => [ca, "\n"])) };
   return opaqueSecret(context, { id: "authorities", name: secretsOf(context).authorities, data });

@@ -4,6 +4,7 @@ import { dashboard } from "./dashboard.ts";
 import { certificates } from "./certificates.ts";
 import { authoritiesSecret, bucketSecret, connectionsSecret, databasesInCache } from "./connections.ts";
 import { generatedKeys, keysSecret } from "./keys.ts";
+import { loginClaims, loginSecret } from "./login.ts";
 import { claimed, secretsOf } from "./names.ts";
 import { harborRelease } from "./release.ts";
 import { expectedOf } from "./quotas.ts";
@@ -21,7 +22,7 @@ export const harbor = defineService<Args>({
   priority: "high",
   schema,
   requires: () => ["certificates"],
-  claims: (context) => [...claims(context), ...replicationClaims(context)],
+  claims: (context) => [...claims(context), ...loginClaims(context), ...replicationClaims(context)],
   provides: ["registry"],
   check: (context) => [...checkRobots(context), ...checkSource(context)],
   offers: (context) => ({
@@ -44,6 +45,7 @@ export const harbor = defineService<Args>({
     bucketSecret(context),
     robotsSecret(context),
     authoritiesSecret(context),
+    ...loginSecret(context),
     ...certificates(context),
     ...replicationObjects(context),
     ...trivyObjects(context),

@@ -17,7 +17,25 @@ describe("harbor", () => {
   itFits(harbor, {
     "as it comes": () => contextWith(),
     "public, several of each": () => contextWith({ exposure: "public", members: 2 }, "images"),
+    "with a login": () => contextWith({ login: { admins: ["admins"] } }),
     "with Trivy": () => contextWith({ trivy: true }),
+  });
+
+  it("has core read its login from a Secret, and start again with other administrators", () => {
+    const valuesFor = (group: string) =>
+      renderService(harbor, contextWith({ login: { admins: [group] } })).releases[0]!.values;
+    const settings = getAt(objectOf("login", { login: { admins: ["admins"] } }), "stringData.settings.$json");
+    assert.deepEqual(
+      ["auth_mode", "oidc_admin_group", "oidc_client_secret", "robot_name_prefix"].map((key) => getAt(settings, key)),
+      ["oidc_auth", "admins", { $secret: "photosClient" }, "robot$"],
+    );
+    assert.deepEqual((getAt(valuesFor("admins"), "core.extraEnvVars") as unknown[]).at(-1), {
+      name: "CONFIG_OVERWRITE_JSON",
+      valueFrom: { secretKeyRef: { name: "harbor-login", key: "settings" } },
+    });
+    assert.notDeepEqual(
+      ...(["admins", "others"].map((one) => getAt(valuesFor(one), "core.podAnnotations")) as [unknown, unknown]),
+    );
   });
 
   it("keeps its data at other services, and runs no database of the chart's", () => {
@@ -132,7 +150,10 @@ describe("harbor", () => {
     const password = generated("harbor-robot-isthmus", "password");
     assert.deepEqual(login, { user: "robot$isthmus", password: joined("Hb1", password) });
     const { values } = renderService(harbor, contextWith()).releases[0]!;
-    assert.equal(getAt(values, "core.configureUserSettings"), '{"robot_name_prefix":"robot$"}');
+    assert.equal(
+      getAt(values, "core.configureUserSettings"),
+      '{"robot_name_prefix":"robot$","oidc_endpoint":"","oidc_client_id":"","oidc_admin_group":""}',
+    );
   });
 
   it("keeps caches to those with a login where the internet reaches it", () => {

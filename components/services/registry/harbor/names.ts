@@ -4,6 +4,7 @@ import type { Context } from "./schema.ts";
 export const claimed = ({ instance }: Pick<Context, "instance">) => ({
   replication: `${instance}-replication`,
   route: instance,
+  login: `${instance}-login`,
   database: `${instance}-database`,
   cache: `${instance}-cache`,
   bucket: `${instance}-images`,
@@ -19,6 +20,7 @@ export const secretsOf = ({ instance }: Pick<Context, "instance">) => ({
   tokens: `${instance}-tokens`,
   source: `${instance}-source`,
   replicationTls: `${instance}-replication-tls`,
+  login: `${instance}-login`,
   robots: `${instance}-robots`,
 });
 

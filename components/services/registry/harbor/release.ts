@@ -3,11 +3,13 @@ import { charts } from "../pins.ts";
 import { certificates } from "./certificates.ts";
 import { bucketSecret, connectionsSecret, environmentFrom, grantsOf } from "./connections.ts";
 import { keysKnownToAll, registryUser } from "./keys.ts";
+import { loginEnvironment, loginMarks, loginSecret, usualSettings } from "./login.ts";
 import { secretsOf } from "./names.ts";
-import { loginOf } from "./robots.ts";
 import type { Context } from "./schema.ts";
 import { trivyEnvironment } from "./trivy.ts";
 import { controller, places } from "./workloads.ts";
+
+const measured = { "prometheus.io/scrape": "true", "prometheus.io/port": "8001" };
 
 /** What the chart calls external is what it does not run itself: all that is kept is at other services. */
 export function harborRelease(context: Context): ReleasePlan {
@@ -24,9 +26,13 @@ export function harborRelease(context: Context): ReleasePlan {
     namespace,
     chart: charts.harbor,
     timeout: "15m",
-    after: ["keys", "connections", "bucket", "authorities", ...certificates(context).map(({ id }) => id)].map(
-      (id) => `object/${id}`,
-    ),
+    after: [
+      "keys",
+      "connections",
+      "bucket",
+      "authorities",
+      ...[...loginSecret(context), ...certificates(context)].map(({ id }) => id),
+    ].map((id) => `object/${id}`),
     values: {
       fullnameOverride: instance,
       externalURL: `https://${args.hostName}`,
@@ -52,13 +58,14 @@ export function harborRelease(context: Context): ReleasePlan {
         existingSecret: keys,
         existingXsrfSecret: keys,
         secretName: tokens,
-        // Nobody changes it in its pages: logins of robots are made of it.
-        configureUserSettings: JSON.stringify({ robot_name_prefix: loginOf("") }),
-        extraEnvVars: [...environment.core, ...trivyEnvironment(context)],
+        podAnnotations: { ...server.podAnnotations, ...loginMarks(context) },
+        configureUserSettings: JSON.stringify(usualSettings),
+        extraEnvVars: [...environment.core, ...trivyEnvironment(context), ...loginEnvironment(context)],
       },
       jobservice: {
         ...server,
         existingSecret: keys,
+        podAnnotations: { ...server.podAnnotations, ...measured },
         // No volume: what jobs say stands in the database.
         jobLoggers: ["database"],
         extraEnvVars: environment.jobservice,
@@ -74,7 +81,7 @@ export function harborRelease(context: Context): ReleasePlan {
       nginx: several,
       metrics: { enabled: true },
       exporter: {
-        podAnnotations: { "prometheus.io/scrape": "true", "prometheus.io/port": "8001", ...granted },
+        podAnnotations: { ...measured, ...granted },
         extraEnvVars: environment.exporter,
       },
       // Ours: trivy.ts.

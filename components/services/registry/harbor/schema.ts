@@ -54,6 +54,17 @@ export const schema = z
       .describe(
         "Which ingress serves it. Default: private. It asks for a login either way, unless a project is public.",
       ),
+    login: z
+      .strictObject({
+        admins: z
+          .array(shapes.loginGroup)
+          .length(1, "one group: Harbor takes no more")
+          .describe("The group whose people administer it."),
+      })
+      .optional()
+      .describe(
+        "People log in with their account of the site, such as by Authentik: { admins: [admins] }. Delete users that you made in Harbor first. Default: only admin and robots log in.",
+      ),
     members: z
       .int()
       .min(1)

@@ -1,4 +1,5 @@
 import { below, keptApart, keyText, together, without, type PodPlaces, type Workload } from "@isthmus/core";
+import { loginUses } from "./login.ts";
 import type { Context } from "./schema.ts";
 
 /** It runs beside the registry, and deletes for it what garbage collection finds. */
@@ -60,6 +61,7 @@ export function workloads(context: Context): Workload[] {
         ...core.uses,
         { capability: "postgres", to: ["start", "read", "write"] },
         { capability: "cache", to: ["start", "read", "write"] },
+        ...loginUses(args),
       ],
       ...(args.caches.length === 0 ? {} : { undoneOffline: ["its caches get nothing new"] }),
       // It makes its tables, or changes them after an upgrade, before it answers.
@@ -92,6 +94,7 @@ export function workloads(context: Context): Workload[] {
       requests: { memory: "64Mi", cpu: "20m" },
       limits: { memory: "512Mi" },
       uses: [...core.uses, { capability: "postgres", to: ["start"] }, { capability: "cache", to: ["start"] }],
+      admits: [{ port: 8001, from: ["metrics"] }],
       // It ends where core does not answer yet.
       restarts: { by: "itself", within: "10m" },
     },

@@ -1,4 +1,4 @@
-import { defineService, unique, type ServiceContext } from "@isthmus/core";
+import { defineService, unique, wholeNamespace, type ServiceContext } from "@isthmus/core";
 import { keyOf, keySecrets, newestKey } from "./keys.ts";
 import { sealedSecretsRelease } from "./release.ts";
 import { schema, type Args, type Context } from "./schema.ts";
@@ -54,6 +54,7 @@ export const sealedSecrets = defineService<Args>({
       kind: "sealingKey",
       commonName: `Isthmus ${context.site.name} sealed secrets ${key}`,
     })),
+  watched: wholeNamespace,
   charts: (context) => [sealedSecretsRelease(context, namespacesOf(context))],
   objects: keySecrets,
   outputs: (context) => ({ sealingCertificate: newestKey(context).certificate }),

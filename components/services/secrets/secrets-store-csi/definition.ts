@@ -1,4 +1,4 @@
-import { claimsOf, defineService } from "@isthmus/core";
+import { claimsOf, defineService, wholeNamespace } from "@isthmus/core";
 import { readsOf } from "../store-reads.ts";
 import { classes } from "./classes.ts";
 import { hostAccess } from "./host-access.ts";
@@ -46,6 +46,7 @@ export const secretsStoreCsi = defineService<Args>({
     ],
     hostAccess,
   }),
+  watched: wholeNamespace,
   charts: (context) => [driverRelease(context)],
   generates: ({ instance }) => [{ name: keyName(instance), kind: "password", length: 32 }],
   objects: (context) => [...providerObjects(context), ...classes(context)],

@@ -10,6 +10,7 @@ export const alerts: readonly Alert[] = [
       summary: "{{ $value }} servers of {{ $labels.statefulset }} have the version and settings that are declared",
       description:
         "Where Vault opens by itself, a server that is not ready holds the others up. Where a person opens it, that person deletes the pods, one by one, the leader last, each unsealed before the next.",
+      runbook_url: "docs/guide/alerts.md#vault",
     },
   },
   {
@@ -21,6 +22,7 @@ export const alerts: readonly Alert[] = [
       summary: "{{ $labels.pod }} runs and is sealed",
       description:
         "Where Vault opens by itself, this says why it does not: kubectl -n {{ $labels.namespace }} logs {{ $labels.pod }} -c keeper. Where a person opens it: kubectl -n {{ $labels.namespace }} exec -it {{ $labels.pod }} -- vault operator unseal",
+      runbook_url: "docs/guide/alerts.md#vault",
     },
   },
 ];

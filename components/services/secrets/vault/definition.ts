@@ -13,10 +13,10 @@ import {
   type Workload,
 } from "@isthmus/core";
 import { auditSteps } from "./audit.ts";
+import { dashboard, metricAlerts, metricsPort, scrape, serverLabels } from "./metrics.ts";
 import { addressOf, vaultMembers, vaultNames } from "./names.ts";
 import { pathSteps } from "./paths.ts";
 import { pkiSteps } from "./pki.ts";
-import { products } from "./product.ts";
 import { vaultSchema, type VaultArgs } from "./schema.ts";
 import { keeper } from "./keeper.ts";
 import { vaultRelease } from "./release.ts";
@@ -79,7 +79,9 @@ export const vault = defineService<VaultArgs>({
       },
     ],
   }),
-  alerts: () => alerts,
+  alerts: () => [...alerts, ...metricAlerts],
+  dashboard,
+  scrape,
   chartNotes,
   charts: (context) => [vaultRelease(context)],
   objects: (context) => [
@@ -107,18 +109,13 @@ function footprint(context: Context): Footprint {
 
 function servers(context: Context): Workload {
   const { instance, args, needs, from } = context;
-  const product = products[args.product];
   const volumes = needs.get("volumes");
   const main = { memory: args.memory, cpu: "100m" } as const;
   return {
     name: "server",
     controller: "StatefulSet",
     members: { perSite: votersBySite(context) },
-    selector: {
-      "app.kubernetes.io/name": product.name,
-      "app.kubernetes.io/instance": vaultNames(context).release,
-      component: "server",
-    },
+    selector: serverLabels(context),
     requests: together(main, keeper.requests),
     sizedBy: [below(from, "memory"), below(from, "voters")],
     limits: { memory: together(main, { memory: "512Mi", cpu: "0" }, { ...keeper.limits, cpu: "0" }).memory },
@@ -173,7 +170,10 @@ function servers(context: Context): Workload {
           lacking: true,
         },
     },
-    admits: [{ port: 8200, from: ["anybody"] }],
+    admits: [
+      { port: 8200, from: ["anybody"] },
+      { port: metricsPort, from: ["metrics"] },
+    ],
     reaches: ([8200, 8201] as const).map((port) => ({
       to: `${instance}/server`,
       port,

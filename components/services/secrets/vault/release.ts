@@ -1,6 +1,7 @@
 import { entryService, fullName, without, type ReleasePlan, type ServiceContext } from "@isthmus/core";
 import { auditStanzas } from "./audit.ts";
 import { keeper, keeperContainer, keysVolume } from "./keeper.ts";
+import { metricsPort, metricsStanzas } from "./metrics.ts";
 import { vaultMembers, vaultNames } from "./names.ts";
 import { containerSecurity, podSecurity, tlsFolder } from "./pods.ts";
 import { products } from "./product.ts";
@@ -73,6 +74,7 @@ function server(context: Context) {
     extraEnvironmentVars: { VAULT_CACERT: `${tlsFolder}/ca.crt` },
     volumes: [{ name: "tls", secret: { secretName: tls, defaultMode: 0o440 } }, ...keysVolume(context)],
     volumeMounts: [{ name: "tls", mountPath: tlsFolder, readOnly: true }],
+    extraPorts: [{ name: "metrics", containerPort: metricsPort }],
     shareProcessNamespace: true,
     extraContainers: [keeperContainer(args)],
     // The next server is stopped when the last one is ready, and it is ready when it is open. Where a person opens it, none is stopped
@@ -112,6 +114,8 @@ listener "tcp" {
   tls_cert_file = "${tlsFolder}/tls.crt"
   tls_key_file = "${tlsFolder}/tls.key"
 }
+
+${metricsStanzas}
 
 storage "raft" {
   path = "/vault/data"

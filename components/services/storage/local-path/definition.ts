@@ -22,6 +22,7 @@ export const localPath = defineService({
     },
   }),
   footprint: () => ({ workloads: [], podSecurity: "privileged", looksNamesUp: false }),
+  watched: () => ({ namespace: "kube-system", names: "local-path-provisioner" }),
   charts: () => [],
   objects: () => [],
 });

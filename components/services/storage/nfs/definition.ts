@@ -1,4 +1,4 @@
-import { below, defineService, refuseChoices, type Offers, type StatedHostAccess } from "@isthmus/core";
+import { below, defineService, refuseChoices, wholeNamespace, type Offers, type StatedHostAccess } from "@isthmus/core";
 import { nfsRelease } from "./release.ts";
 import { schema, type Args, type Context } from "./schema.ts";
 import { workloads } from "./workloads.ts";
@@ -28,6 +28,7 @@ export const nfs = defineService<Args>({
     ],
     hostAccess,
   }),
+  watched: wholeNamespace,
   charts: (context) => [nfsRelease(context)],
   objects: () => [],
 });

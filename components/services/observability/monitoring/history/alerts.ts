@@ -11,6 +11,7 @@ export const historyAlerts: readonly Alert[] = [
       summary: "{{ $labels.pod }} cannot bring measurements to their bucket",
       description:
         "They wait on its volume, for as long as `retention` says. What to do: docs/guide/monitoring.md#when-something-is-wrong",
+      runbook_url: "docs/guide/monitoring.md#when-something-is-wrong",
     },
   },
   {
@@ -22,6 +23,7 @@ export const historyAlerts: readonly Alert[] = [
       summary: "{{ $labels.pod }} has stopped: something in the bucket is not as it should be",
       description:
         "Nothing is lost, but the bucket grows. What to do: docs/guide/monitoring.md#when-something-is-wrong",
+      runbook_url: "docs/guide/monitoring.md#when-something-is-wrong",
     },
   },
 ];
