@@ -60,13 +60,13 @@ export function siteFacts(site: SiteModel, model: Model): SiteFacts {
 type Instance = Pick<ConfiguredService, "service" | "instance" | "namespace" | "args">;
 
 /** Its own, or else the general one on its pods. */
-export function alertsOf({ service, ...instance }: Instance): readonly Alert[] {
+function alertsOf({ service, ...instance }: Instance): readonly Alert[] {
   const pods = service.watched?.(instance);
   return service.alerts?.(instance) ?? (pods === undefined ? [] : addOnAlerts(pods));
 }
 
 /** Its own, or else the general one of its pods. */
-export function dashboardsOf({ service, ...instance }: Instance): readonly Dashboard[] {
+function dashboardsOf({ service, ...instance }: Instance): readonly Dashboard[] {
   if (service.dashboard !== undefined) return [service.dashboard];
   const pods = service.watched?.(instance);
   return pods === undefined ? [] : [podsDashboard(instance.instance, pods)];
