@@ -16,7 +16,7 @@ import { guardLeftOut } from "./left-out.ts";
 import type { SiteOutputs } from "./outputs.ts";
 import { keptLinesSchema } from "./outputs-schema.ts";
 import { refuseViolations } from "./policies.ts";
-import { checkProxmox, skipVariable } from "./proxmox-checks.ts";
+import { checkProxmox, skipVariable, type ProxmoxChecksArgs } from "./proxmox-checks.ts";
 import { readOwnResources, readPeers, readStack, remembering, type StackRead } from "./peers.ts";
 import { askServers, consentVariable, guardReplacements } from "./replacements.ts";
 import { buildSite } from "./site.ts";
@@ -48,7 +48,7 @@ export async function fleetProgram(): Promise<SiteOutputs> {
       consented: (process.env[consentVariable] ?? "").split(",").map((name) => name.trim()),
       ask: askServers,
     });
-    await askProxmox(plan, own, secret);
+    const imports = await askProxmox(plan, { own, readResources }, secret);
     const kept = { keysBefore: linesIn(own, "unsealKeys"), archivesBefore: linesIn(own, "databaseArchives") };
     const notices = await guardBeginnings({ plan, archives: kept.archivesBefore, readResources });
     for (const notice of notices) void pulumi.log.warn(notice);
@@ -68,6 +68,7 @@ export async function fleetProgram(): Promise<SiteOutputs> {
       peers,
       chartMirror,
       apiAt,
+      imports,
       before: upkeepIn(own),
       membersBefore: membersIn(own),
       ...kept,
@@ -75,11 +76,19 @@ export async function fleetProgram(): Promise<SiteOutputs> {
   });
 }
 
-/** A preview asks nobody: it also runs where the sites cannot be reached. */
-async function askProxmox({ machines }: SitePlan, own: StackRead, secret: SecretByName): Promise<void> {
-  if (machines.virtual === undefined || pulumi.runtime.isDryRun() || process.env[skipVariable] === "1") return;
+/** A preview asks nobody: it also runs where the sites cannot be reached. Returns the VMs to import. */
+async function askProxmox(
+  { machines }: SitePlan,
+  state: Pick<ProxmoxChecksArgs, "own" | "readResources">,
+  secret: SecretByName,
+): Promise<Readonly<Record<string, string>>> {
+  if (machines.virtual === undefined || pulumi.runtime.isDryRun() || process.env[skipVariable] === "1") return {};
   const reveal = (name: string) => new Promise<string>((resolve) => secret(name).apply(resolve));
-  for (const warning of await checkProxmox({ plan: machines.virtual, own, reveal })) void pulumi.log.warn(warning);
+  const { warnings, imports } = await checkProxmox({ plan: machines.virtual, ...state, reveal });
+  for (const warning of warnings) void pulumi.log.warn(warning);
+  for (const [name, id] of Object.entries(imports))
+    void pulumi.log.info(`${name}: an earlier run left VM ${id} behind; it is imported and finished`);
+  return imports;
 }
 
 /** Where it cannot be read, things are looked at once more than they need be. */

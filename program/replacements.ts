@@ -80,6 +80,14 @@ function replaced(plan: SitePlan, built: ReadonlyMap<string, BuiltVm>): readonly
 const vmType = "proxmoxve:index/vmLegacy:VmLegacy";
 const machineType = "isthmus:proxmox:Machine";
 
+/** What the state has of a machine. */
+export function recordedOf(name: string, resources: ResourceOutputs): "nothing" | "files" | "vm" {
+  const has = (type: string, suffix: string): boolean =>
+    Object.entries(resources).some(([urn, one]) => one.type === type && nameInUrn(urn) === `${name}-${suffix}`);
+  if (has(vmType, "vm")) return "vm";
+  return has("proxmoxve:index/fileLegacy:FileLegacy", "user-data") ? "files" : "nothing";
+}
+
 /** What exists of the declared machines, by their names. */
 export interface Standing {
   /** VMs in the state. A deleted one whose successor was not created yet is still among them. */

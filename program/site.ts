@@ -28,6 +28,8 @@ export interface SiteInputs {
   readonly before?: ClusterUpkeep | undefined;
   /** How that run found its machines on the overlay. */
   readonly membersBefore?: OverlayMembers | undefined;
+  /** VMs that an earlier run left behind, with the ids to import them by. Default: none. */
+  readonly imports?: Readonly<Record<string, string>> | undefined;
   /** Keys that services had in former runs. Default: none. */
   readonly keysBefore?: KeptLines | undefined;
   /** Archives that databases had in former runs. Default: none. */
@@ -43,12 +45,13 @@ export function buildSite({
   apiAt,
   before,
   membersBefore,
+  imports,
   keysBefore = {},
   archivesBefore = {},
 }: SiteInputs): SiteOutputs {
   const { name: site } = plan.facts;
   const parent = new Site(site, siteArgs(plan));
-  const machines = buildMachines(plan, { secret, parent });
+  const machines = buildMachines(plan, { secret, parent, imports });
   const prepared = buildPreparation(plan, { secret, parent, machines });
   const joined = buildOverlay(plan, { secret, parent, machines, prepared, before: membersBefore, peers });
   const after = buildFirewall(plan, { secret, parent, machines, prepared, joined: joined?.members });

@@ -4,3 +4,4 @@ export { guestOf, listGuests, remoteVms, type RemoteVm } from "./client/vm.ts";
 export { examine } from "./doctor/examine.ts";
 export { restoredVms } from "./doctor/guests.ts";
 export { comparePublishedChecksum } from "./doctor/image.ts";
+export { leftBehind, type LeftBehind } from "./doctor/left-behind.ts";

@@ -1,4 +1,5 @@
 import { generated, isReference, toYaml, type Reference, type Values } from "@isthmus/core";
+import type { FirstFile } from "./plan-types.ts";
 
 /** What cloud-init needs to know about a machine. Nothing about k3s, so that a change of the cluster does not replace machines. */
 export interface CloudInitFacts {
@@ -11,6 +12,8 @@ export interface CloudInitFacts {
   readonly dataMountPath?: string | undefined;
   /** Whether it has a network card without an address. */
   readonly hasSilentCard: boolean;
+  /** Written before packages are installed, such as the proxy for apt. Default: none. */
+  readonly files?: readonly FirstFile[] | undefined;
 }
 
 /** What k3s, Longhorn (open-iscsi) and NFS volumes need of the operating system. */
@@ -46,6 +49,7 @@ export function userData(facts: CloudInitFacts): Values {
       ed25519_private: generated(hostKeyName(facts.name), "privateKey"),
       ed25519_public: generated(hostKeyName(facts.name), "publicKey"),
     },
+    ...(facts.files?.length ? { write_files: facts.files.map(({ path, content }) => ({ path, content })) } : {}),
     package_update: true,
     package_upgrade: false,
     packages: [...packages, ...(facts.guestAgent ? ["qemu-guest-agent"] : [])],

@@ -16,12 +16,15 @@ import { renderMetaData, renderUserData } from "./cloud-init.ts";
 import type { Hypervisor } from "./hypervisors.ts";
 import type { Segment } from "./networks.ts";
 import type { HostFile, VmPlan } from "./plan-types.ts";
+import { vmDescription } from "./plan.ts";
 
 export interface MachineArgs {
   readonly plan: VmPlan;
   readonly hypervisor: Hypervisor;
   /** The VM that is made before this one: the same host makes few at a time. */
   readonly after?: Machine | undefined;
+  /** The provider's id of this VM, if an earlier run created it and did not record that. */
+  readonly importId?: string | undefined;
 }
 
 /** A VM on Proxmox that answers SSH with a host key known beforehand. */
@@ -88,7 +91,7 @@ export class Machine extends ComponentResource implements MachineConnection {
     ];
   }
 
-  private makeVm(name: string, { plan, hypervisor, after }: MachineArgs, files: FileLegacy[]): VmLegacy {
+  private makeVm(name: string, { plan, hypervisor, after, importId }: MachineArgs, files: FileLegacy[]): VmLegacy {
     return new VmLegacy(`${name}-vm`, vmArgs(plan), {
       parent: this,
       provider: hypervisor.provider,
@@ -99,6 +102,7 @@ export class Machine extends ComponentResource implements MachineConnection {
       // What cloud-init and the image say is for the first start: an edit waits until `rebuild` changes, which takes all.
       ignoreChanges: ["initialization", "disks[0].importFrom"],
       replacementTrigger: plan.rebuild ?? "",
+      ...(importId !== undefined && { import: importId }),
     });
   }
 }
@@ -157,7 +161,7 @@ function vmArgs(plan: VmPlan): VmLegacyArgs {
     nodeName: plan.proxmoxNode,
     vmId: plan.vmId,
     ...(plan.pool === undefined ? {} : { poolId: plan.pool }),
-    description: "Managed by Isthmus: change the stack file, not the VM.",
+    description: vmDescription,
     tags: [...plan.tags],
     onBoot: true,
     ...(plan.startOrder === undefined ? {} : { startup: { order: plan.startOrder } }),

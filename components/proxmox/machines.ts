@@ -7,7 +7,10 @@ import { Hypervisors, type HypervisorsArgs } from "./hypervisors.ts";
 import { Machine } from "./machine.ts";
 import type { VmsPlan } from "./plan-types.ts";
 
-export type MachinesArgs = HypervisorsArgs;
+export interface MachinesArgs extends HypervisorsArgs {
+  /** By machine: the provider's id of a VM that is imported instead of created. Default: none. */
+  readonly imports?: Readonly<Record<string, string>> | undefined;
+}
 
 /** All VMs of a site, at most `parallelClones` of them made at a time on each host. */
 export class Machines extends ComponentResource {
@@ -17,7 +20,7 @@ export class Machines extends ComponentResource {
   constructor(name: string, args: MachinesArgs, options?: ComponentResourceOptions) {
     super("isthmus:proxmox:Machines", name, { site: args.plan.site }, options);
     const hypervisors = new Hypervisors(`${name}-hypervisors`, args, { parent: this });
-    this.machines = this.inLanes(args.plan, hypervisors);
+    this.machines = this.inLanes(args, hypervisors);
     for (const cluster of clustersOf(args.plan)) this.clusterWide(cluster, args.plan, hypervisors);
     this.registerOutputs({});
   }
@@ -35,7 +38,10 @@ export class Machines extends ComponentResource {
     );
   }
 
-  private inLanes({ vms, lanes }: VmsPlan, hypervisors: Hypervisors): Readonly<Record<string, Machine>> {
+  private inLanes(
+    { plan: { vms, lanes }, imports }: MachinesArgs,
+    hypervisors: Hypervisors,
+  ): Readonly<Record<string, Machine>> {
     const made: Record<string, Machine> = {};
     for (const plan of vms) {
       const before = lanes[plan.name];
@@ -43,6 +49,7 @@ export class Machines extends ComponentResource {
         plan,
         hypervisor: lookUp(hypervisors.hosts, plan.host, "Proxmox host"),
         after: before === undefined ? undefined : lookUp(made, before, "machine"),
+        importId: imports?.[plan.name],
       };
       made[plan.name] = new Machine(plan.name, args, { parent: this });
     }

@@ -24,6 +24,13 @@ export interface SiteVms {
   readonly hasReplicas?: boolean;
   /** By the node's name. Default: none. */
   readonly firewalls?: Readonly<Record<string, readonly VmFirewallRule[]>>;
+  /** By the node's name: what cloud-init writes before it installs packages. Default: nothing. */
+  readonly firstFiles?: Readonly<Record<string, readonly FirstFile[]>>;
+}
+
+export interface FirstFile {
+  readonly path: string;
+  readonly content: string;
 }
 
 /** A rule for incoming traffic, in the terms of Proxmox' firewall. The first that matches decides. */

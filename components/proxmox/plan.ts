@@ -16,6 +16,9 @@ import type { VmNetwork } from "./networks.ts";
 import type { HostFile, ImagePlan, SiteVms, VmCard, VmDisk, VmNode, VmPlan, VmsPlan } from "./plan-types.ts";
 import { neverRestored } from "./restores.ts";
 
+/** The notes of every VM, by which one that a run left behind is recognised, too. */
+export const vmDescription = "Managed by Isthmus: change the stack file, not the VM.";
+
 export function planVms(site: SiteVms): VmsPlan {
   const { api, ssh, hypervisors, parallelClones, backup, pool, snapshotBeforeUpdate } = site.proxmox;
   const vms = site.nodes.map((node) => planVm(site, node));
@@ -75,6 +78,7 @@ function planVm(site: SiteVms, node: VmNode): VmPlan {
       user: proxmox.admin.user,
       authorizedKeys: proxmox.admin.authorizedKeys,
       guestAgent: proxmox.guestAgent,
+      files: site.firstFiles?.[name],
       dataMountPath: data?.mountPath,
       hasSilentCard: further.some(({ address }) => address === undefined),
     }),

@@ -1,6 +1,6 @@
 import type { MachineConnection } from "@isthmus/core";
 import { Machine as ExistingMachine } from "@isthmus/hosts/components";
-import { Machines as VirtualMachines } from "@isthmus/proxmox/components";
+import { Machines as VirtualMachines, type MachinesArgs } from "@isthmus/proxmox/components";
 import type { Input } from "@pulumi/pulumi";
 import type { SitePlan } from "../../plan/plans.ts";
 import type { StageOptions } from "./options.ts";
@@ -11,12 +11,13 @@ export type Machines = Readonly<Record<string, MachineConnection>>;
 /** Makes the VMs and takes up the machines that are there; both look alike from here on. */
 export function buildMachines(
   { facts, machines, firewall, site }: SitePlan,
-  { secret, parent }: StageOptions,
+  { secret, parent, imports }: StageOptions & Pick<MachinesArgs, "imports">,
 ): Machines {
   const virtual =
     machines.virtual === undefined
       ? {}
-      : new VirtualMachines(`${facts.name}-vms`, { plan: machines.virtual, secretValue: secret }, { parent }).machines;
+      : new VirtualMachines(`${facts.name}-vms`, { plan: machines.virtual, secretValue: secret, imports }, { parent })
+          .machines;
   const existing = machines.existing.map(
     (plan) => [plan.name, new ExistingMachine(plan.name, { plan }, { parent })] as const,
   );

@@ -79,8 +79,26 @@ describe("a site that uses all of Proxmox", function () {
     assert.deepEqual(sites.fleet.calls({ package: "proxmoxve" }), []);
   });
 
-  it("goes up", async () => {
+  it("goes up after a run that never heard that Proxmox had created a VM, and keeps that VM", async () => {
+    const addAgent = set("nodes.agent-2", undefined);
     must(await rack.up());
+    addAgent();
+    sites.fleet.setFaults([{ id: "lost", name: "agent-2-vm", method: "create", nth: 1, when: "after", do: "fail" }]);
+    assert.notEqual((await rack.up()).exitCode, 0);
+    for (const { key } of things("vm")) {
+      const id = key.at(-1) ?? "";
+      const given = (path: string): string => String(input("vm", id, path));
+      const { config } = proxmox.world.addVm({ vmid: Number(id), name: given("name"), node: given("nodeName") });
+      config["description"] = given("description");
+      config["scsi0"] = `${given("disks.0.datastoreId")}:vm-${id}-disk-0,size=3G`;
+    }
+    const { SSL_CERT_FILE, ISTHMUS_SKIP_DOCTOR } = asking().env;
+    const done = summary(must(await rack.up({ env: { SSL_CERT_FILE, ISTHMUS_SKIP_DOCTOR } })));
+    assert.deepEqual(
+      done.filter((step) => step.startsWith("import")),
+      ["import agent-2-vm"],
+    );
+    assert.deepEqual(sites.fleet.calls({ package: "proxmoxve", method: "delete" }), []);
     assert.deepEqual(counts(), [5, 1, 4, 5, 5, 5]);
     assert.deepEqual(input("vm", "212", "usbs"), [{ mapping: "zigbee" }]);
     assert.deepEqual(input("vm", "212", "hostpcis"), [

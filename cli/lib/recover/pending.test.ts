@@ -69,6 +69,15 @@ describe("what a killed run left", () => {
     ]);
   });
 
+  it("is looked for where a VM was deleted and the creation of its successor failed, which leaves no pending operation", () => {
+    const left = state([{ ...server, id: "101", outputs: { old: true }, pendingReplacement: true }, chart]);
+    assert.deepEqual(withoutPending(left, interruptedIn(left)).deployment.resources, [
+      { ...server, id: "pve-1/101", outputs: {} },
+      chart,
+    ]);
+    assert.deepEqual(interruptedIn(state([server, chart])), []);
+  });
+
   it("that was being deleted is gone where it is not found, and is never refused", () => {
     const renamed = { ...server, outputs: { name: "family-photos" } };
     const left = state([server], [["deleting", server]]);

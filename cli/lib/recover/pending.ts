@@ -20,12 +20,22 @@ export interface Interrupted {
 
 export function interruptedIn(state: Checkpoint): readonly Interrupted[] {
   const known = new Map(resourcesOf(state).map((resource) => [resource.urn, resource]));
-  return pendingOf(state).map((operation) => {
+  return [...pendingOf(state), ...failedRebuilds(state)].map((operation) => {
     const lookFor = isLookedFor(operation, known.get(operation.resource.urn))
       ? importId(operation.resource)
       : undefined;
     return { operation, ...(lookFor === undefined ? {} : { lookFor }) };
   });
+}
+
+/** A VM that was deleted, and whose successor's creation failed: Proxmox may have finished it all the same, as after a lost connection. */
+function failedRebuilds(state: Checkpoint): readonly PendingOperation[] {
+  const pending = new Set(pendingOf(state).map(({ resource }) => resource.urn));
+  return resourcesOf(state).flatMap(({ pendingReplacement, ...resource }) =>
+    resource.type === virtualMachine && pendingReplacement === true && !pending.has(resource.urn)
+      ? [{ type: "creating", resource }]
+      : [],
+  );
 }
 
 /**

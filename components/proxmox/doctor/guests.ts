@@ -35,13 +35,17 @@ export async function restoredVms(proxmox: Connected): Promise<DoctorFinding[]> 
 }
 
 /** `nextid` also knows the guests that the token may not see. */
-async function idTaken({ api }: Connected, { name, vmId }: VmPlan, guests: readonly Guest[]): Promise<Problem[]> {
+async function idTaken({ api }: Connected, vm: VmPlan, guests: readonly Guest[]): Promise<Problem[]> {
+  const { name, vmId } = vm;
   try {
     await api.get("/cluster/nextid", z.coerce.number(), { vmid: vmId });
     return [];
   } catch (error) {
     if (!(error instanceof ProxmoxRefusal) || error.status !== 400) throw error;
-    const owner = guests.find(({ vmid }) => vmid === vmId)?.name ?? "a guest that the token may not see";
+    const known = guests.find(({ vmid }) => vmid === vmId)?.name;
+    const unfinished = known === undefined || known === `VM ${vmId}` ? await unfinishedCreation(api, vm) : [];
+    if (unfinished.length > 0) return unfinished;
+    const owner = known ?? "a guest that the token may not see";
     return [
       {
         problem: `id ${vmId} is taken by ${owner}`,
@@ -49,6 +53,26 @@ async function idTaken({ api }: Connected, { name, vmId }: VmPlan, guests: reado
       },
     ];
   }
+}
+
+/**
+ * Until its disks are there, a new VM has neither a name nor a pool, only a lock. A task that fails takes that away, and one that
+ * dies with its host cannot: `create_vm` in PVE/API2/Qemu.pm. Only root may unlock a VM.
+ */
+async function unfinishedCreation(api: Connected["api"], { vmId, proxmoxNode }: VmPlan): Promise<Problem[]> {
+  const shape = z.array(z.object({ endtime: z.number().optional(), status: z.string().optional() }));
+  const query = { vmid: vmId, typefilter: "qmcreate", source: "all", limit: 1 };
+  const [task] = await api.get(`/nodes/${proxmoxNode}/tasks`, shape, query);
+  if (task === undefined) return [];
+  if (task.endtime === undefined)
+    return [{ problem: `Proxmox is still creating VM ${vmId}`, fix: "wait for that task, and run again" }];
+  if (task.status !== "unexpected status") return [];
+  return [
+    {
+      problem: `the task that was creating VM ${vmId} died, as when ${proxmoxNode} loses power`,
+      fix: `if qm config ${vmId} shows nothing but its lock, as root: qm unlock ${vmId} && qm destroy ${vmId}`,
+    },
+  ];
 }
 
 async function ofExisting(existing: Existing): Promise<Problem[]> {

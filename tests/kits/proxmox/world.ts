@@ -21,6 +21,9 @@ export interface Task {
   readonly id: string;
   readonly starttime: number;
   exitstatus?: string;
+  /** Of a task that has ended, as the list of tasks says it. */
+  readonly endtime?: number;
+  readonly status?: string;
 }
 
 export const gibibyte = 1024 ** 3;
