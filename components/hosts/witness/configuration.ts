@@ -72,14 +72,20 @@ export function alertRules({ sites, silentSeconds }: WitnessPlan): string {
   return toYaml({ groups: [{ name: "witness", rules }] }).trimEnd();
 }
 
-/** With the URLs in it: Debian 12's Alertmanager 0.25 cannot read them from files. */
-export function alertmanagerConfig({ discord, webhook }: Partial<Record<"discord" | "webhook", string>>): string {
+/**
+ * With the URLs in it: Debian 12's Alertmanager 0.25 cannot read them from files.
+ * @param pause the least time between two messages about one site.
+ */
+export function alertmanagerConfig(
+  { discord, webhook }: Partial<Record<"discord" | "webhook", string>>,
+  pause = "1m",
+): string {
   const people = {
     ...(discord !== undefined && { discord_configs: [{ webhook_url: discord, send_resolved: true }] }),
     ...(webhook !== undefined && { webhook_configs: [{ url: webhook, send_resolved: true }] }),
   };
   return JSON.stringify({
-    route: { receiver: "people", group_by: ["alertname", "site"], group_wait: "0s", group_interval: "1m" },
+    route: { receiver: "people", group_by: ["alertname", "site"], group_wait: "0s", group_interval: pause },
     receivers: [{ name: "people", ...people }],
   });
 }

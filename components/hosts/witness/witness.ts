@@ -35,7 +35,7 @@ export class Witness extends ComponentResource {
         script: hostScripts.witness,
         parameters: witnessParameters(plan),
         secrets: {
-          ALERTMANAGER_CONFIG: urls.apply(alertmanagerConfig),
+          ALERTMANAGER_CONFIG: urls.apply((known) => alertmanagerConfig(known)),
           // Not read: a secret is masked wherever the script prints it, such as in Alertmanager's journal.
           ALERT_URLS: urls.apply((known) => Object.values(known).join("\n")),
         },

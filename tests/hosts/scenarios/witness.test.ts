@@ -44,7 +44,7 @@ describe("the witness", function () {
     });
     const sites = ["home", "cabin"].map((name) => ({ name, addresses: [lab.host(name).address] }));
     const plan = { ...planWitness(settings, { sites, user: "root", from: "test#" }), silentSeconds: 4 };
-    const secrets = { ALERTMANAGER_CONFIG: alertmanagerConfig(urls), ALERT_URLS: Object.values(urls).join("\n") };
+    const secrets = { ALERTMANAGER_CONFIG: alertmanagerConfig(urls, "1s"), ALERT_URLS: Object.values(urls).join("\n") };
     return runWithSecrets(witness(), { script: hostScripts.witness, parameters: witnessParameters(plan) }, secrets);
   }
   const call = (from: string, site: string, method = "POST") =>
