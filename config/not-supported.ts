@@ -50,9 +50,9 @@ export const notSupported: readonly NotSupported[] = [
     ],
   },
   {
-    topic: "an HTTP proxy for VMs and pods",
-    so: "only existing machines are set up to download through a proxy",
-    instead: "write `prepare.httpProxy` for those; for VMs, name mirrors (docs/guide/air-gap.md)",
+    topic: "an HTTP proxy for pods",
+    so: "only the nodes themselves are set up to download through a proxy",
+    instead: "write `prepare.httpProxy` for packages, k3s and images (docs/guide/prepare.md)",
     keys: ["proxy", "httpproxy", "httpsproxy", "noproxy", "proxyenv", "containerdhttpproxy", "etcds3proxy"],
   },
   {

@@ -153,7 +153,7 @@ function planSite(
     chartMirror: model.fleet.chartMirror,
   });
   const firewall = planFirewall({ ...model, site: stated.site, services: services.plan });
-  const machines = planSiteMachines(stated.site, facts.domain, { services: services.plan, firewall });
+  const machines = planSiteMachines(stated.site, facts.domain, { services: services.plan, firewall, preparation });
   const witness = witnessOf(stated.site, model);
   const plan: SitePlan = {
     site: statementOf(stated.site),

@@ -1,6 +1,6 @@
 import { toMebibytes, unique, type Node } from "@isthmus/core";
 import type { Parameters } from "@isthmus/remote/script";
-import { proxyParameters, type ProxyPlan } from "./proxy.ts";
+import { planProxy, proxyParameters, type ProxyPlan } from "./proxy.ts";
 import type { PrepareSettings } from "./settings.ts";
 import { chronyDirectives, planTime, type SiteTime, type TimePlan } from "./time.ts";
 import type { Twin } from "./twins.ts";
@@ -59,7 +59,7 @@ export function planHost(
     },
     modules: unique(["overlay", "br_netfilter", ...(iscsi ? ["iscsi_tcp"] : []), ...settings.modules]),
     iscsi,
-    ...(httpProxy && { proxy: { ...direct, url: httpProxy.url, except: [...direct.except, ...httpProxy.except] } }),
+    ...planProxy({ httpProxy }, direct),
   };
 }
 

@@ -15,3 +15,5 @@ export { mountShape, prepareSettings } from "./settings.ts";
 export { heartbeatUrl, planWitness, witnessPort, type WitnessPlan } from "./witness/plan.ts";
 export { witnessSchema } from "./witness/schema.ts";
 export { witnessParameters } from "./witness/units.ts";
+export { aptProxyFile } from "./proxy.ts";
+export { planVmPreparation, vmParameters, type VmPreparation } from "./vm-plan.ts";

@@ -14,25 +14,27 @@ import { prepareParameters, type HostPlan } from "./host-plan.ts";
 import { reportOf } from "./report.ts";
 import { hostScripts } from "./scripts.ts";
 import { findTwins } from "./twins.ts";
+import { vmParameters, type VmPreparation } from "./vm-plan.ts";
 
 export interface PreparationArgs {
   readonly hosts: readonly HostPlan[];
+  readonly vms: readonly VmPreparation[];
   /** By node. A machine with another `machineId` is prepared again. */
   readonly machines: Readonly<Record<string, MachineConnection>>;
   /** The SSH key for all machines. Secret. */
   readonly privateKey: Input<string>;
 }
 
-/** Prepares existing machines for k3s, side by side, after comparing their machine ids. Deleting it changes nothing on them. */
+/** Prepares existing machines for k3s, side by side, after comparing their machine ids, and gives VMs time and proxy. Deleting it changes nothing on them. */
 export class Preparation extends ComponentResource {
   /** What depends on these finds all machines prepared. */
   readonly complete: readonly Resource[];
 
-  constructor(name: string, { hosts, machines, privateKey }: PreparationArgs, options?: ComponentResourceOptions) {
+  constructor(name: string, { hosts, vms, machines, privateKey }: PreparationArgs, options?: ComponentResourceOptions) {
     super("isthmus:hosts:Preparation", name, {}, options);
     const startedAt = Date.now();
     const child = { parent: this, provider: new Provider(`${name}-scripts`, {}, { parent: this }) };
-    const on = ({ node, generation }: HostPlan) => ({
+    const on = ({ node, generation }: HostPlan | VmPreparation) => ({
       ...onMachine(node.name, lookUp(machines, node.name, "machine"), privateKey),
       rerunOn: String(generation),
     });
@@ -41,10 +43,17 @@ export class Preparation extends ComponentResource {
       return [host.node.name, unsecret(new RemoteScript(`${name}-identify-${args.host}`, args, child).stdout)] as const;
     });
     const twins = all(Object.fromEntries(identities)).apply(findTwins);
-    const prepare = (host: HostPlan, dependsOn: Resource[]): Resource => {
-      const node = host.node.name;
-      const parameters = twins.apply((found) => prepareParameters(host, found[node]));
-      const args = { ...on(host), script: hostScripts.prepare, parameters, reconnects: true };
+    const calls = [
+      ...hosts.map((plan) => ({
+        plan,
+        script: hostScripts.prepare,
+        parameters: twins.apply((found) => prepareParameters(plan, found[plan.node.name])),
+      })),
+      ...vms.map((plan) => ({ plan, script: hostScripts.prepareVm, parameters: vmParameters(plan) })),
+    ];
+    const prepare = ({ plan, ...call }: (typeof calls)[number], dependsOn: Resource[]): Resource => {
+      const node = plan.node.name;
+      const args = { ...on(plan), ...call, reconnects: true };
       const prepared = new RemoteScript(`${name}-prepare-${node}`, args, { ...child, dependsOn });
       prepared.stdout.apply((printed) => {
         for (const { level, text } of reportOf(node, printed, startedAt)) void log[level](text);
@@ -52,8 +61,8 @@ export class Preparation extends ComponentResource {
       return prepared;
     };
     // Time servers first: a client that got no answer waits longer and longer before it asks again.
-    const clocks = hosts.filter(({ servesTime }) => servesTime !== undefined).map((host) => prepare(host, []));
-    const others = hosts.filter(({ servesTime }) => servesTime === undefined).map((host) => prepare(host, clocks));
+    const clocks = calls.filter(({ plan }) => plan.servesTime !== undefined).map((one) => prepare(one, []));
+    const others = calls.filter(({ plan }) => plan.servesTime === undefined).map((one) => prepare(one, clocks));
     this.complete = [...clocks, ...others];
     this.registerOutputs({});
   }

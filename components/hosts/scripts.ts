@@ -9,5 +9,6 @@ export const hostScripts = {
   identify: loadScript(part("identity"), file("identify")),
   measure: loadScript(part("sizes"), file("measure")),
   prepare: loadScript(part("changes"), part("identity"), part("sizes"), ...steps, file("prepare")),
+  prepareVm: loadScript(part("changes"), ...["identity", "proxy", "time", "packages"].map(part), file("prepare-vm")),
   witness: loadScript(part("changes"), part("packages"), part("sshd"), file("witness")),
 } as const;

@@ -30,7 +30,7 @@ const httpProxy = z.strictObject({
     .describe("Names, addresses and networks to reach directly, besides the fleet's own. Default: none."),
 });
 
-/** How a site's existing machines are prepared: `prepare` in its stack file. */
+/** How a site's machines are prepared: `prepare` in its stack file. */
 export const prepareSettings = z.strictObject({
   reportOnly: z.boolean().default(false).describe("Lists what differs, and changes nothing. Default: false."),
   packages: z.array(packageName).default([]).describe("More packages to install. Default: none."),
@@ -50,11 +50,11 @@ export const prepareSettings = z.strictObject({
     .array(z.string())
     .default([])
     .describe(
-      "Nodes that run chrony and serve time to the site, even while they reach no time server themselves. The other prepared machines follow them. Default: none.",
+      "Nodes that run chrony and serve time to the site, even while they reach no time server themselves. VMs and the other prepared machines follow them. Default: none.",
     ),
   httpProxy: httpProxy
     .optional()
-    .describe("The proxy through which the machines download packages, k3s and images. Default: none."),
+    .describe("The proxy through which existing machines and VMs download packages, k3s and images. Default: none."),
   disableSwap: z.boolean().default(true).describe("Turns off swap, on disks and in zram. Default: true."),
   unattendedUpgrades: z
     .boolean()

@@ -106,8 +106,8 @@ http-proxy:
     line: 22
     path: kubernetes.http_proxy
     value: '"http_proxy"'
-    problem: '"http_proxy" is not supported (an HTTP proxy for VMs and pods): only existing machines are set up to download through a proxy'
-    fix: remove `http_proxy`; write `prepare.httpProxy` for those; for VMs, name mirrors (docs/guide/air-gap.md)
+    problem: '"http_proxy" is not supported (an HTTP proxy for pods): only the nodes themselves are set up to download through a proxy'
+    fix: remove `http_proxy`; write `prepare.httpProxy` for packages, k3s and images (docs/guide/prepare.md)
 
 cluster-domain:
   base: three-raspberry-pis

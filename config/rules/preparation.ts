@@ -14,7 +14,7 @@ const diskNotMountedRule = defineRule({
 const timeServerNotPreparedRule = defineRule({
   id: "time-server-not-prepared",
   severity: "high",
-  summary: "A node that is to serve time is an existing machine that Isthmus prepares.",
+  summary: "A node that is to serve time is a VM, or an existing machine that Isthmus prepares.",
   fix: "Name such a node in `prepare.serveTime`.",
   docs: "docs/guide/prepare.md#time",
 });
@@ -24,7 +24,7 @@ export function checkPreparation({ sites }: Model): Finding[] {
 }
 
 function cannotServeTime({ name: site, prepare, nodes, from }: SiteModel): Finding[] {
-  const prepared = nodes.filter(({ machine }) => machine?.prepared).map(({ name }) => name);
+  const prepared = nodes.filter(({ machine, vm }) => vm !== undefined || machine?.prepared).map(({ name }) => name);
   return (prepare?.serveTime ?? []).flatMap((name, index) => {
     if (prepared.includes(name)) return [];
     const isNode = nodes.some((node) => node.name === name);
@@ -32,7 +32,7 @@ function cannotServeTime({ name: site, prepare, nodes, from }: SiteModel): Findi
       rule: timeServerNotPreparedRule.id,
       at: below(from, "prepare", "serveTime", `${index}`),
       problem: isNode ? `"${name}" gets no chrony, because it is not prepared` : `"${name}" is not a node of ${site}`,
-      fix: oneOf(name, prepared) ?? "name an existing machine that is prepared, or remove `prepare.serveTime`",
+      fix: oneOf(name, prepared) ?? "name a node that is prepared, or remove `prepare.serveTime`",
     };
   });
 }

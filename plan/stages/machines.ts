@@ -1,9 +1,10 @@
 import { below, type Finding, type SourcePath } from "@isthmus/core";
-import { planMachine, type KnownMachine } from "@isthmus/hosts";
+import { aptProxyFile, planMachine, type KnownMachine } from "@isthmus/hosts";
 import { checkVms, planVms, segmentOf, type SiteVms, type VmNode, type VmsPlan } from "@isthmus/proxmox";
 import type { SiteModel } from "../../config/load.ts";
 import { defineRule } from "../rules.ts";
 import { vmFirewalls, type Running } from "../vm-firewalls.ts";
+import type { PreparationPlan } from "./preparation.ts";
 
 const proxmoxMissingRule = defineRule({
   id: "proxmox-missing",
@@ -47,7 +48,7 @@ export interface MachinesPlan {
 export function planSiteMachines(
   site: SiteModel,
   domain: string,
-  running: Running,
+  running: Running & { readonly preparation: PreparationPlan },
 ): { plan: MachinesPlan; findings: readonly Finding[] } {
   const existing = site.nodes.flatMap(({ machine, ...node }) =>
     machine === undefined ? [] : [planMachine({ ...node, machine })],
@@ -62,6 +63,9 @@ export function planSiteMachines(
     nodes,
     voters: site.nodes.filter(({ role }) => role === "server").length,
     hasReplicas: site.nodes.length > 1 && running.services.some(({ service }) => service === "longhorn"),
+    firstFiles: Object.fromEntries(
+      running.preparation.vms.map(({ node, proxy }) => [node.name, proxy === undefined ? [] : [aptProxyFile(proxy)]]),
+    ),
     ...(vms.proxmox.firewall ? { firewalls: vmFirewalls(site, running) } : {}),
   });
   return { plan: { virtual, existing }, findings: [...mistakes, ...findings] };

@@ -48,3 +48,34 @@ describe("nodes that serve time", () => {
     );
   });
 });
+
+describe("VMs of a site with `prepare`", () => {
+  const rack = (prepare: string) =>
+    fleetWith("proxmox-cluster", [
+      { file: "Pulumi.rack.yaml", replace: "kubernetes:", with: `prepare: ${prepare}\n    kubernetes:` },
+    ]).sites[0] ?? assert.fail("no site");
+
+  it("serve time and follow it, which Proxmox' firewall lets through", () => {
+    const { preparation, machines } = rack("{ serveTime: [server-1] }");
+    const followed = preparation.vms.map(({ node, timeServers }) => `${node.name} ${timeServers.join()}`);
+    assert.deepEqual(
+      followed.filter((one) => !one.endsWith(" 10.0.20.11")),
+      ["server-1 "],
+    );
+    assert.equal(followed.length, 5);
+    const open = machines.virtual?.vms.filter(({ firewall }) => firewall?.some(({ dport }) => dport === "123"));
+    assert.deepEqual(
+      open?.map(({ name }) => name),
+      ["server-1"],
+    );
+  });
+
+  it("know the proxy before cloud-init installs their packages", () => {
+    const files = (prepare: string) => rack(prepare).machines.virtual?.vms[0]?.userData["write_files"];
+    assert.match(
+      JSON.stringify(files('{ httpProxy: { url: "http://proxy.test:3128" } }')),
+      /apt\.conf\.d.*proxy\.test:3128/,
+    );
+    assert.equal(files("{}"), undefined);
+  });
+});

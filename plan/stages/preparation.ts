@@ -1,5 +1,5 @@
 import { mayRunOn, membersAt, unique, type SiteFacts } from "@isthmus/core";
-import { planHost, type HostPlan } from "@isthmus/hosts";
+import { planHost, planVmPreparation, type HostPlan, type VmPreparation } from "@isthmus/hosts";
 import { overlayCidr } from "@isthmus/overlay";
 import type { Model, SiteModel } from "../../config/load.ts";
 import type { ServicePlan } from "../service-plans.ts";
@@ -10,6 +10,8 @@ export interface PreparationPlan {
   readonly programs: Readonly<Record<string, readonly string[]>>;
   /** The existing machines to prepare; none unless the stack file has `prepare`. */
   readonly hosts: readonly HostPlan[];
+  /** Time servers and proxy of the VMs; likewise. */
+  readonly vms: readonly VmPreparation[];
 }
 
 export function planPreparation(
@@ -19,7 +21,7 @@ export function planPreparation(
 ): PreparationPlan {
   const programs = programsOfPods(facts, services);
   const { prepare, firewall, nodes } = site;
-  if (prepare === undefined) return { programs, hosts: [] };
+  if (prepare === undefined) return { programs, hosts: [], vms: [] };
   const direct = { except: withinFleet(site, model), nodes: nodes.map(({ address }) => address) };
   const ofFirewall = firewall === undefined ? [] : ["nft"];
   const { serveTime, ...settings } = prepare;
@@ -32,7 +34,10 @@ export function planPreparation(
     .map((node) =>
       planHost(node, settings, { programs: [...(programs[node.name] ?? []), ...ofFirewall], direct, time }),
     );
-  return { programs, hosts };
+  const vms = nodes
+    .filter(({ vm }) => vm !== undefined)
+    .map(({ name }) => planVmPreparation(name, settings, { direct, time }));
+  return { programs, hosts, vms };
 }
 
 /** Names and networks that no HTTP proxy is asked for. */

@@ -4,12 +4,12 @@ import type { SitePlan } from "../../plan/plans.ts";
 import { sshKeyOf, type Machines } from "./machines.ts";
 import type { StageOptions } from "./options.ts";
 
-/** Prepares existing machines, where the stack file asks for it. Returns what all other work on machines waits for. */
+/** Prepares machines, where the stack file asks for it. Returns what all other work on machines waits for. */
 export function buildPreparation(
-  { facts, site, preparation: { hosts } }: SitePlan,
+  { facts, site, preparation: { hosts, vms } }: SitePlan,
   { parent, machines, secret }: StageOptions & { readonly machines: Machines },
 ): readonly Resource[] {
-  if (hosts.length === 0) return [];
+  if (hosts.length + vms.length === 0) return [];
   const privateKey = sshKeyOf(site, secret);
-  return new Preparation(`${facts.name}-hosts`, { hosts, machines, privateKey }, { parent }).complete;
+  return new Preparation(`${facts.name}-hosts`, { hosts, vms, machines, privateKey }, { parent }).complete;
 }

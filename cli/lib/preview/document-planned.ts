@@ -67,7 +67,7 @@ export const node = z.strictObject({
     .array(
       z.strictObject({
         path: says(
-          "Where it is on the node; user-data.yaml and meta-data.yaml are what cloud-init is told, prepare.env is how an existing machine is prepared.",
+          "Where it is on the node; user-data.yaml and meta-data.yaml are what cloud-init is told, prepare.env is how a machine is prepared.",
         ),
         content: says("What it holds, secrets masked."),
       }),

@@ -1,4 +1,4 @@
-import { prepareParameters, witnessParameters } from "@isthmus/hosts";
+import { prepareParameters, vmParameters, witnessParameters } from "@isthmus/hosts";
 import { plannedNodes, registriesFile } from "@isthmus/k3s";
 import { maskedUserData, renderMetaData } from "@isthmus/proxmox";
 import { assignments } from "@isthmus/remote/script";
@@ -24,6 +24,11 @@ export function machineFiles({ machines, preparation, cluster, firewall, witness
       node: host.node.name,
       path: "prepare.env",
       content: assignments(prepareParameters(host)),
+    })),
+    ...preparation.vms.map((vm) => ({
+      node: vm.node.name,
+      path: "prepare.env",
+      content: assignments(vmParameters(vm)),
     })),
     ...(witness === undefined
       ? []

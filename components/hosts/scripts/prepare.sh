@@ -7,8 +7,7 @@ lock
 [ -z "$(find "$REBOOTING" -mmin -3 2>/dev/null || true)" ] || reconnect
 
 step 'check the host'
-# On a first boot it may still be setting the host name and installing packages.
-if has cloud-init; then timeout 600 cloud-init status --wait >/dev/null 2>&1 || true; fi
+wait_for_cloud_init
 check_machine
 check_package_manager
 check_time
@@ -42,5 +41,4 @@ prepare_boot
 step 'reboot if needed'
 if applying; then reboot_if_needed; fi
 
-if [ -e /run/reboot-required ] && has_k3s; then warn 'needs a reboot: npx isthmus update-os does that, one node at a time'; fi
-echo "finished: $(date -u +%FT%TZ)"
+finish

@@ -2,8 +2,16 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 
+import {
+  aptProxyFile,
+  hostScripts,
+  planVmPreparation,
+  prepareSettings,
+  vmParameters,
+  type VmPreparation,
+} from "@isthmus/hosts";
 import { until } from "../../kits/lab/hosts.ts";
-import { prepared, refused, useLab } from "../../kits/systems/preparing.ts";
+import { prepared, refused, runScript, useLab } from "../../kits/systems/preparing.ts";
 import { fileTimes, install, kit, printed } from "../../kits/systems/systems.ts";
 import { installedFolder, installMissing } from "../../services/installed.ts";
 import { requireAll } from "../../services/programs.ts";
@@ -66,6 +74,34 @@ describe("nodes that serve time", function () {
       { timeoutMs: 60_000, everyMs: 500 },
     );
     assert.match(await sources("ubuntu"), new RegExp(`^\\^,\\?,${lab.host("arch").address},0,\\d+,0,`, "m"));
+  });
+
+  it("are followed by a VM, which also gets the proxy that cloud-init began with, and loses both when they are removed", async () => {
+    const vm = lab.host("client");
+    const plan = (settings: object, served?: ReturnType<typeof time>) =>
+      planVmPreparation("client", prepareSettings.parse(settings), {
+        direct: { except: [], nodes: [] },
+        ...(served && { time: served }),
+      });
+    const run = async (one: VmPreparation) => {
+      const { status, stdout, stderr } = await runScript(vm, hostScripts.prepareVm, vmParameters(one));
+      assert.equal(status, 0, stderr);
+      return stdout.replace(/^finished: .*\n/m, "");
+    };
+    const aptProxy = () => printed(vm, "apt-config shell URL Acquire::http::Proxy");
+    const both = plan({ httpProxy: { url: "http://proxy.test:3128" } }, { ...time(), servers: [lab.host("arch")] });
+    const { path, content } = aptProxyFile(both.proxy ?? assert.fail());
+    await vm.put(path, content);
+    assert.equal(await aptProxy(), "URL='http://proxy.test:3128'");
+
+    assert.match(await run(both), /^changed: write \/etc\/isthmus\/proxy.env$/m);
+    const only = new RegExp(`^\\^,[*+-],${lab.host("arch").address},10,`, "m");
+    await until("the VM follows", async () => only.test(await sources("client")), { timeoutMs: 60_000, everyMs: 500 });
+    assert.ok(!(await sources("client")).includes(`,${lab.host("ubuntu").address},`));
+    assert.equal(await run(both), "");
+
+    assert.match(await run(plan({})), /^changed: remove \/etc\/chrony\/sources.d\/isthmus.sources$/m);
+    assert.equal(await aptProxy(), "");
   });
 
   it("stop when they are no longer named", async () => {

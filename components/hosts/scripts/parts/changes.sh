@@ -69,3 +69,11 @@ keep_running() { { is_enabled "$1" && is_active "$1"; } || change "enable $1" sy
 
 # A node reboots only through update-os, which drains it and guards the quorum of etcd. It looks for this file.
 request_reboot() { (umask 022 && : >>/run/reboot-required); }
+
+# On a first boot it may still be setting the host name and installing packages.
+wait_for_cloud_init() { if has cloud-init; then timeout 600 cloud-init status --wait >/dev/null 2>&1 || true; fi; }
+
+finish() {
+  if [ -e /run/reboot-required ] && has_k3s; then warn 'needs a reboot: npx isthmus update-os does that, one node at a time'; fi
+  echo "finished: $(date -u +%FT%TZ)"
+}
