@@ -202,7 +202,7 @@ const proxmoxShape = z.strictObject({
     .boolean()
     .default(false)
     .describe(
-      "An upgrade of k3s and `update-os` take a snapshot of each VM first, and delete it when the node is healthy again. Default: false.",
+      "An upgrade of k3s by `pulumi up`, and `update-os`, take a snapshot of each VM first, and delete it when the node is healthy again. Default: false.",
     ),
   parallelClones: z
     .int()

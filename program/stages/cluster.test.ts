@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
+import { recordInProcess } from "../../cli/lib/preview/in-process.ts";
 import { sampleModel } from "../../config/testing.ts";
 import { catalogue } from "../../plan/catalogue.ts";
 import { planFleet } from "../../plan/fleet.ts";
+import { fleetWith } from "../../tests/kits/fleets/edited.ts";
 import { buildSite } from "../site.ts";
 
 const values: Readonly<Record<string, string>> = {
@@ -72,5 +74,25 @@ describe("a stack file that adopts a cluster and has a registry with a login", f
       assert.match(file ?? "", /password: password-of-nodes\n/);
       assert.doesNotMatch(text(name, "create"), /password-of-nodes|token-of/);
     }
+  });
+});
+
+describe("snapshots of VMs", () => {
+  const taken = async (services: string): Promise<number> => {
+    const edit = { file: "Pulumi.rack.yaml", replace: "metallb: {}", with: `metallb: {}${services}` };
+    const plan = fleetWith("proxmox-cluster", [edit]).sites[0] ?? assert.fail("no site");
+    const all = await recordInProcess("rack", () => {
+      buildSite({
+        plan: { ...plan, services: [] },
+        secret: (name) => pulumi.secret(name),
+        peers: [],
+        chartMirror: undefined,
+      });
+    });
+    return all.filter(({ name }) => name.startsWith("rack-vm-snapshots-take-")).length;
+  };
+
+  it("are not taken by a run that leaves the upgrade to the controller", async () => {
+    assert.deepEqual([await taken(""), await taken("\n      system-upgrade-controller: {}")], [5, 0]);
   });
 });

@@ -2,7 +2,7 @@ import type { ClusterUpkeep } from "@isthmus/k3s";
 import { K3sCluster, type K3sClusterArgs } from "@isthmus/k3s/components";
 import { UpgradeSnapshots } from "@isthmus/proxmox/components";
 import { Provider } from "@pulumi/kubernetes/provider.js";
-import type { Output, Resource } from "@pulumi/pulumi";
+import { log, type Output, type Resource } from "@pulumi/pulumi";
 import type { SitePlan } from "../../plan/plans.ts";
 import { snapshotSecrets } from "../../plan/secrets.ts";
 import { leadingTo } from "../api-over-overlay.ts";
@@ -57,6 +57,10 @@ function withSnapshots(
   { secret, parent }: StageOptions,
 ): K3sClusterArgs["aroundInstall"] {
   if (plan?.snapshotBeforeUpdate !== true) return undefined;
+  if (cluster.upgradedBy === "controller") {
+    void log.info("VMs get no snapshot before system-upgrade-controller upgrades k3s (docs/guide/upgrades.md)");
+    return undefined;
+  }
   const args = { plan, version: cluster.settings.version, secretValue: secret };
   const snapshots = new UpgradeSnapshots(`${facts.name}-vm-snapshots`, args, { parent });
   return snapshots.around.bind(snapshots);
