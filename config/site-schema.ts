@@ -101,7 +101,7 @@ const machine = machineShape
     const [first] = missing;
     if (first === undefined) return;
     const each = missing.map((key) => `\`${key}\` (${sizeOnTheMachine[key]})`).join(", ");
-    const message = `add \`board\`, such as \`raspberry-pi-5-8gb\`, or what the machine says of itself: ${each}`;
+    const message = `add \`board\`, such as \`raspberry-pi-5-8gb\`, or what the machine says of itself: ${each}; \`npx isthmus measure SITE\` asks it, and writes that down`;
     context.addIssue({ code: "custom", path: [first], message });
   });
 
@@ -200,7 +200,7 @@ export const siteSchema = z.strictObject({
   prepare: prepareSettings
     .optional()
     .describe(
-      "Prepares the existing machines for k3s (docs/guide/prepare.md); cloud-init does that for VMs. {} switches it on. Default: they are only checked.",
+      "Prepares the existing machines for k3s (docs/guide/prepare.md); VMs get its time servers and its proxy. {} switches it on. Default: they are only checked.",
     ),
   secretsFile: z
     .string()

@@ -12,6 +12,7 @@ import { command as doctor } from "./doctor.ts";
 import { command as image } from "./image.ts";
 import { command as importFrom } from "./import.ts";
 import { command as init } from "./init.ts";
+import { command as measure } from "./measure.ts";
 import { command as pins } from "./pins.ts";
 import { command as policy } from "./policy.ts";
 import { command as powerCycle } from "./power-cycle.ts";
@@ -29,6 +30,7 @@ import { command as updateOs } from "./update-os.ts";
 export const completed: readonly Verb[] = [
   init,
   importFrom,
+  measure,
   preview,
   diff,
   image,

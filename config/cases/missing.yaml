@@ -102,7 +102,7 @@ sizes-of-a-machine:
     path: nodes.pi-2.machine.architecture
     value: architecture
     problem: architecture is missing
-    fix: 'add `board`, such as `raspberry-pi-5-8gb`, or what the machine says of itself: `architecture` (`uname -m`: aarch64 is arm64, x86_64 is amd64), `cores` (`nproc`), `memory` (`free -h`)'
+    fix: 'add `board`, such as `raspberry-pi-5-8gb`, or what the machine says of itself: `architecture` (`uname -m`: aarch64 is arm64, x86_64 is amd64), `cores` (`nproc`), `memory` (`free -h`); `npx isthmus measure SITE` asks it, and writes that down'
 
 memory-of-a-machine:
   base: three-pis
@@ -117,7 +117,7 @@ memory-of-a-machine:
     path: nodes.pi-2.machine.memory
     value: memory
     problem: memory is missing
-    fix: 'add `board`, such as `raspberry-pi-5-8gb`, or what the machine says of itself: `memory` (`free -h`)'
+    fix: 'add `board`, such as `raspberry-pi-5-8gb`, or what the machine says of itself: `memory` (`free -h`); `npx isthmus measure SITE` asks it, and writes that down'
 
 site-in-an-empty-file:
   base: three-raspberry-pis

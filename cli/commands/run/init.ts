@@ -115,7 +115,8 @@ async function measured(machine: Machine, options: Options, keyOf: KeyOf): Promi
     throw new MissingError(
       `${name} cannot be measured: SSH does not answer at ${host}. Switch it on, or give --machine instead.`,
     );
-  return { ...machine, hardware: await measure({ name, host, port, user, hostKey }, options.identity) };
+  const asking = { identity: options.identity, fix: "Check --user and --identity, or give --machine instead" };
+  return { ...machine, hardware: await measure({ name, host, port, user, hostKey }, asking) };
 }
 
 /** With the keys of the machines. */

@@ -14,11 +14,21 @@ const sizes = z.object({
   diskMib: z.int(),
 });
 
-/**
- * Logs in to a machine and asks what it has.
- * @param identity the file with the private key. Default: the SSH agent is used.
- */
-export async function measure(machine: Omit<KnownHost, "privateKey">, identity: string | undefined): Promise<Hardware> {
+type Hop = Pick<KnownHost, "host" | "port" | "user" | "hostKey">;
+export type MeasuredHost = Hop & { readonly name: string; readonly proxy?: Hop };
+
+interface Asking {
+  /** The file with the private key. Default: the SSH agent is used. */
+  readonly identity: string | undefined;
+  /** What to do if the machine cannot be reached. */
+  readonly fix: string;
+}
+
+/** Logs in to a machine and asks what it has. */
+export async function measure(
+  { proxy, ...machine }: MeasuredHost,
+  { identity, fix }: Asking,
+): Promise<Required<Exclude<Hardware, { board: string }>>> {
   const login =
     identity === undefined
       ? ({ privateKey: "", agent: true } as const)
@@ -26,11 +36,10 @@ export async function measure(machine: Omit<KnownHost, "privateKey">, identity: 
   // As for root, that is without sudo.
   const call = { script: hostScripts.measure, host: machine.name, parameters: {}, secretNames: [], user: "root" };
   const run = { command: renderCommand(call), input: renderInput(call, {}), timeoutMs: 30_000 };
-  const { stdout, stderr } = await runOverSsh({ ...machine, ...login }, run).catch((error: unknown) => {
+  const host = { ...machine, ...login, ...(proxy && { proxy: { ...proxy, ...login } }) };
+  const { stdout, stderr } = await runOverSsh(host, run).catch((error: unknown) => {
     if (!(error instanceof UnreachableError || error instanceof ConnectionLostError)) throw error;
-    throw new MissingError(
-      `${machine.name} cannot be measured: ${error.trouble.because}. Check --user and --identity, or give --machine instead.`,
-    );
+    throw new MissingError(`${machine.name} cannot be measured: ${error.trouble.because}. ${fix}.`);
   });
   const read = sizes.safeParse(JSON.parse(/^\{"architecture": "\w+"(, "\w+": \d+)+\}$/m.exec(stdout)?.[0] ?? "null"));
   if (!read.success)

@@ -113,6 +113,17 @@ describe("a new fleet of fresh machines behind a jump host", function () {
     assert.match((await isthmus("status", "home", "--config", file("homelab"))).stdout, /agent-1/);
   });
 
+  it("has sizes that were left out filled in by `measure`, through the jump host", async () => {
+    const path = file("homelab/Pulumi.home.yaml");
+    const whole = readFileSync(path, "utf8");
+    writeFileSync(path, whole.replaceAll(/^ +(cores|memory): .*\n/gm, ""));
+    assert.match(
+      (await isthmus("measure", "home", "--config", file("homelab"))).stdout,
+      /^agent-1: cores: \d+, memory: /m,
+    );
+    assert.deepEqual(parseDocument(readFileSync(path, "utf8")).toJS(), parseDocument(whole).toJS());
+  });
+
   it("notices at once that a host behind the jump host has gone", async function () {
     this.timeout(30_000);
     const host = { name: "agent-1", ...site.host("agent-1").connection, proxy: site.host("jump").connection };
