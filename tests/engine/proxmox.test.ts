@@ -144,6 +144,23 @@ describe("a site that uses all of Proxmox", function () {
     assert.deepEqual(counts(), [5, 1, 4, 5, 5, 5]);
   });
 
+  it("finishes a rebuild that never heard of the new VM, after `recover`", async () => {
+    const vm = things("vm").find(({ key }) => key.at(-1) === "211") ?? assert.fail();
+    must(await sites.fleet.pulumi(["state", "unprotect", vm.urn, "--yes", "--stack", "rack"]));
+    set("nodes.agent-1.vm.rebuild", "now");
+    const consent = { env: { ISTHMUS_REPLACE: "agent-1" } };
+    sites.fleet.setFaults([{ id: "again", name: "agent-1-vm", method: "create", nth: 1, when: "after", do: "fail" }]);
+    assert.notEqual((await rack.up(consent)).exitCode, 0);
+    const { stdout, stderr } = await sites.tool("recover", ["rack", "--confirm", "rack"]);
+    assert.match(stdout, /agent-1-vm exists, and was added to the state/, stdout + stderr);
+    const done = summary(must(await rack.up(consent)));
+    assert.deepEqual(
+      done.filter((step) => /(replace|create).* agent-1-vm$/.test(step)),
+      [],
+    );
+    assert.deepEqual(counts(), [5, 1, 4, 5, 5, 5]);
+  });
+
   it("keeps its VMs when all of that is switched off", async () => {
     for (const key of ["proxmox.backup", "proxmox.highAvailability", "proxmox.firewall", "nodes.agent-1.vm.failoverTo"])
       set(key, undefined);

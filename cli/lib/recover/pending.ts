@@ -28,14 +28,20 @@ export function interruptedIn(state: Checkpoint): readonly Interrupted[] {
   });
 }
 
-/** A VM that was deleted, and whose successor's creation failed: Proxmox may have finished it all the same, as after a lost connection. */
+/**
+ * A VM that was deleted, and whose successor's creation failed: Proxmox may have finished it all the same, as after a lost connection.
+ * The successor does not get the old word for `rebuild`, for which the next run would replace it once more.
+ */
 function failedRebuilds(state: Checkpoint): readonly PendingOperation[] {
   const pending = new Set(pendingOf(state).map(({ resource }) => resource.urn));
-  return resourcesOf(state).flatMap(({ pendingReplacement, ...resource }) =>
-    resource.type === virtualMachine && pendingReplacement === true && !pending.has(resource.urn)
-      ? [{ type: "creating", resource }]
-      : [],
-  );
+  return resourcesOf(state)
+    .filter((one) => one.type === virtualMachine && one["pendingReplacement"] === true && !pending.has(one.urn))
+    .map((gone) => {
+      const resource = { ...gone };
+      delete resource["pendingReplacement"];
+      delete resource["replacementTrigger"];
+      return { type: "creating", resource };
+    });
 }
 
 /**
