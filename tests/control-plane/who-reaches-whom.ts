@@ -48,7 +48,7 @@ export const defaultSites: Readonly<Record<string, Allowed>> = {
   "longhorn/longhorn-ui 8000": ["traefik-private"],
   "vault/vault 8200": ["everybody"],
   // Its metrics, which want no token there.
-  "vault/vault 8202": ["monitoring"],
+  "vault/vault 8210": ["monitoring"],
   // Grafana is reached from the internet there, and the other site fetches its summary.
   "monitoring/monitoring-grafana 3000": ["traefik-public"],
   "monitoring/monitoring-federation 9443": ["everybody"],

@@ -9,7 +9,7 @@ import type { VaultArgs } from "./schema.ts";
 type Instance = Pick<ServiceContext<VaultArgs>, "instance" | "namespace" | "args">;
 
 /** Serves metrics without a token, also those of standbys and sealed servers. Only Prometheus is admitted there. */
-export const metricsPort = 8202;
+export const metricsPort = 8210;
 
 /** https://developer.hashicorp.com/vault/docs/configuration/listener/tcp#telemetry-parameters */
 export const metricsStanzas = `listener "tcp" {
