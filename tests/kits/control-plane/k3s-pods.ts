@@ -1,4 +1,4 @@
-import type { KubernetesObject } from "../../../cli/lib/charts/kubernetes.ts";
+import { mapAt, textAt, type Json, type KubernetesObject } from "../../../cli/lib/charts/kubernetes.ts";
 
 const tolerations = [
   { key: "CriticalAddonsOnly", operator: "Exists" },
@@ -43,3 +43,21 @@ export const k3sPods: readonly KubernetesObject[] = [
     },
   },
 }));
+
+/** The Deployment of the Traefik that k3s brings, with what a HelmChartConfig among the objects says: https://docs.k3s.io/add-ons/helm */
+export const bundledTraefik = (objects: readonly KubernetesObject[]): readonly KubernetesObject[] =>
+  objects
+    .filter(({ kind, metadata }) => kind === "HelmChartConfig" && metadata.name === "traefik")
+    .map((config) => {
+      const values = JSON.parse(textAt(config, "spec", "valuesContent") ?? "{}") as Json;
+      const labels = { "app.kubernetes.io/name": "traefik", "app.kubernetes.io/instance": "traefik-kube-system" };
+      const containers = [{ name: "traefik", image: "nobody-pulls-it", resources: values["resources"] }];
+      const pod = { affinity: values["affinity"], tolerations: values["tolerations"], containers };
+      const template = { metadata: { labels }, spec: pod };
+      return {
+        apiVersion: "apps/v1",
+        kind: "Deployment",
+        metadata: { name: "traefik", namespace: "kube-system" },
+        spec: { replicas: mapAt(values, "deployment")["replicas"], selector: { matchLabels: labels }, template },
+      };
+    });

@@ -11,7 +11,7 @@ import { chartPodsOf, type ChartPods } from "./chart-pods.ts";
 import { startCluster, type Cluster } from "./cluster.ts";
 import { define, definitionsOf } from "./crds.ts";
 import { plugDevices, plugGraphicsCards } from "./devices.ts";
-import { k3sPods } from "./k3s-pods.ts";
+import { bundledTraefik, k3sPods } from "./k3s-pods.ts";
 import { madeByLonghorn } from "./longhorn.ts";
 import { nodesOf, register, type FakeNode } from "./nodes.ts";
 import { seen, type SeenPod } from "./placement.ts";
@@ -86,7 +86,7 @@ export async function settle(cluster: Cluster, asked: SiteAsked): Promise<() => 
     ...plan.services.map((service) => ofOperators(factsOf(objectsOfPlan(service), service.namespace))),
   ];
   const made = facts.flatMap(({ pods }) => pods.filter(stays).map(controllerOf));
-  const controllers = [...made, ...madeByLonghorn(plan), ...madeByCalico(plan), ...k3sPods];
+  const controllers = [...made, ...madeByLonghorn(plan), ...madeByCalico(plan), ...k3sPods, ...bundledTraefik(own)];
   const budgets = facts.flatMap((one) => one.budgets.map(budgetOf));
   await define(api, definitionsOf(own));
   await register(api, asked.nodes ?? nodesOf(plan));
