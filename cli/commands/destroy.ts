@@ -10,7 +10,9 @@ export const command = declare({
   options: {
     config,
     confirm,
-    lostCluster: flag("the cluster is gone for good: remove what is in it from the state, and delete the rest"),
+    lostCluster: flag(
+      "the cluster is gone for good: remove what is in it from the state, keep the generated keys, and delete the rest",
+    ),
   },
   examples: ["destroy site-a"],
   finding: "it was not confirmed or is refused, or something is left",

@@ -8,6 +8,7 @@ import { inventoryOf, type Inventory } from "../../lib/destroy/inventory.ts";
 import { lastBackups } from "../../lib/destroy/last-backups.ts";
 import { describeForgotten, withoutCluster } from "../../lib/destroy/lost-cluster.ts";
 import { letLonghornGo } from "../../lib/destroy/longhorn.ts";
+import { describeStateOnly, lastingUrns } from "../../lib/destroy/state-only.ts";
 import { madeThings, nameOf, pendingOf } from "../../lib/pulumi/checkpoint.ts";
 import { pulumi, runPulumi } from "../../lib/pulumi/cli.ts";
 import { keepCopy, mustImportStack, readState, requireStack, type StackAt } from "../../lib/pulumi/stacks.ts";
@@ -36,6 +37,7 @@ export async function destroy({ confirm, lostCluster, ...at }: Options): Promise
   const cluster = await reach(at);
   if (lostCluster && cluster.api !== undefined) throw new UserError(isNotLost(cluster.api.server));
   say(describeLoss(site, inventory, cluster.known));
+  say(describeStateOnly(whole, { keeps: lostCluster }));
   if (lostCluster) say(describeForgotten(whole, inventory));
   say(describeDependents(site, dependentsOn(at)));
   if (!(await agrees(site, confirm, "Type the site's name to destroy it:"))) return exitCode.finding;
@@ -46,7 +48,7 @@ export async function destroy({ confirm, lostCluster, ...at }: Options): Promise
   if (cluster.api !== undefined) say(await letLonghornGo(cluster.api));
   say(`\nThe state before is in ${keepCopy(at, whole, new Date())}.`);
   if (lostCluster) await mustImportStack(at, state);
-  return takeDown(at, inventory);
+  return takeDown(at, inventory, lostCluster ? lastingUrns(state) : []);
 }
 
 interface Reached {
@@ -94,21 +96,23 @@ const staysUnreachable = (site: string, nodes: readonly string[]): string =>
 const isNotLost = (server: string): string =>
   `The cluster at ${server} answers: it is not lost, and what is in it can be deleted. Leave --lost-cluster out. Nothing was changed.`;
 
-async function takeDown(at: StackAt, inventory: Inventory): Promise<ExitCode> {
+/** `kept`: URNs of what stays in the state. */
+async function takeDown(at: StackAt, inventory: Inventory, kept: readonly string[]): Promise<ExitCode> {
   const { config, site } = at;
   // Where the cluster's machines go too, what cannot be deleted in the cluster goes with them.
   const env = inventory.stayingNodes.length === 0 ? { PULUMI_K8S_DELETE_UNREACHABLE: "true" } : {};
   // Protection is passed over by this run alone and stays in the state: whatever ends the run, what is left is protected.
   const args = ["destroy", "--yes", "--skip-preview", "--ignore-protect", "--stack", site];
-  const run = await outlivingInterrupts(() => runPulumi(config, args, { shown: true, env }));
-  const left = await readState(at);
-  if (run.exitCode === 0 && madeThings(left).length === 0) {
-    say(afterwards(site, inventory));
+  const excluded = kept.flatMap((urn) => ["--exclude", urn]);
+  const run = await outlivingInterrupts(() => runPulumi(config, [...args, ...excluded], { shown: true, env }));
+  const left = madeThings(await readState(at)).filter(({ urn }) => !kept.includes(urn));
+  if (run.exitCode === 0 && left.length === 0) {
+    say(afterwards(site, inventory, kept.length > 0));
     return exitCode.fine;
   }
-  const names = madeThings(left).slice(0, 10).map(nameOf).join(", ");
+  const names = left.slice(0, 10).map(nameOf).join(", ");
   process.stderr.write(
-    `${site} still has ${madeThings(left).length} resources (${names} …). What was protected still is. Fix what is said above, then run this once more.\n`,
+    `${site} still has ${left.length} resources (${names} …). What was protected still is. Fix what is said above, then run this once more.\n`,
   );
   return exitCode.finding;
 }
@@ -134,11 +138,17 @@ async function requireIgnoreProtect(config: string): Promise<void> {
   );
 }
 
-function afterwards(site: string, { stayingNodes }: Inventory): string {
+function afterwards(site: string, { stayingNodes }: Inventory, keepsKeys: boolean): string {
   const staying =
     stayingNodes.length === 0
       ? ""
       : `\nk3s still runs on ${stayingNodes.join(", ")}. On each: /usr/local/bin/k3s-uninstall.sh, or k3s-agent-uninstall.sh on agents.`;
+  if (keepsKeys) {
+    return (
+      `\n${site} is gone; its stack keeps its configuration, keys and passwords.${staying}\n` +
+      `To build the site again with them: pulumi up --stack ${site}. To delete them too, as after a theft: ${isthmus} destroy ${site}`
+    );
+  }
   return (
     `\n${site} is gone; its stack is empty and keeps its configuration.${staying}\n` +
     `To forget the stack too: pulumi stack rm ${site}. To build the site again: pulumi up --stack ${site}`

@@ -18,7 +18,7 @@ export function describeLoss(site: string, inventory: Inventory, known: KnownBac
   const unknown = "unknown" in known ? [`\nWhen each was last backed up is not known from here: ${known.unknown}`] : [];
   const guarded = inventory.protected.map((name) => `  ${name}`);
   return [
-    `${site} has ${inventory.resources} resources. All of them go.`,
+    `${site} has ${inventory.resources} resources.`,
     "\nHolds data:",
     ...held,
     ...unknown,

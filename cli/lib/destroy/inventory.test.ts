@@ -45,6 +45,17 @@ describe("what a site is, by its state", () => {
     );
   });
 
+  it("holds data in every volume of a workload, not only in its first", () => {
+    const workloads = [{ name: "server", stores, storesAlso: [{ ...stores, what: "the photos" }] }];
+    const inputs = { instance: "photos", namespace: "photos", footprint: { workloads } };
+    const resources = [make("isthmus:core:Service", "photos", { inputs })];
+    const { data } = inventoryOf({ ...state, deployment: { ...state.deployment, resources } });
+    assert.deepEqual(
+      data.map(({ what }) => what),
+      ["the log", "the photos"],
+    );
+  });
+
   it("is protected where the state says so; a machine that was there before stays", () => {
     assert.deepEqual(inventory.protected, ["vm-1-vm"]);
     assert.deepEqual(inventory.stayingNodes, ["pi-1"]);

@@ -6,6 +6,8 @@ const backup = z.union([
   z.object({ none: z.string() }),
 ]);
 
+const store = z.object({ what: z.string(), size: z.string(), backup });
+
 /** What a footprint says of data; see `Store` in @isthmus/core. It may be of an older program than this one. */
 const service = z.object({
   instance: z.string(),
@@ -14,7 +16,8 @@ const service = z.object({
     workloads: z.array(
       z.object({
         name: z.string(),
-        stores: z.object({ what: z.string(), size: z.string(), backup }).nullish(),
+        stores: store.nullish(),
+        storesAlso: z.array(store).nullish(),
       }),
     ),
   }),
@@ -66,8 +69,8 @@ function inputsOf<T>(state: Checkpoint, type: string, schema: z.ZodType<T>): rea
 }
 
 function storesOf({ instance, namespace, footprint }: z.output<typeof service>): readonly HeldData[] {
-  return footprint.workloads.flatMap(({ name, stores }) =>
-    stores ? [{ of: `${instance}/${name}`, namespace, ...stores }] : [],
+  return footprint.workloads.flatMap(({ name, stores, storesAlso }) =>
+    [stores ?? [], storesAlso ?? []].flat().map((one) => ({ of: `${instance}/${name}`, namespace, ...one })),
   );
 }
 

@@ -1,6 +1,7 @@
 import { resourcesOf, type Checkpoint, type StateResource } from "../pulumi/checkpoint.ts";
 import { withoutResources } from "../pulumi/forget.ts";
 import type { Inventory } from "./inventory.ts";
+import { isStack, lastingOutputs } from "./state-only.ts";
 
 /** Objects and releases: what only the cluster itself could delete. Its provider is none of them. */
 const isInCluster = ({ type }: Pick<StateResource, "type">): boolean => type.startsWith("kubernetes:");
@@ -10,8 +11,15 @@ export function withoutCluster(state: Checkpoint): Checkpoint {
   const without = withoutResources(state, isInCluster);
   const goesOn = ({ type }: StateResource): boolean => !isInCluster({ type }) && !type.startsWith("command:");
   const pending = (without.deployment.pending_operations ?? []).filter(({ resource }) => goesOn(resource));
-  return { ...without, deployment: { ...without.deployment, pending_operations: pending } };
+  const resources = resourcesOf(without).map((one) => (isStack(one) ? withLastingOutputs(one) : one));
+  return { ...without, deployment: { ...without.deployment, resources, pending_operations: pending } };
 }
+
+/** The other outputs describe the lost cluster, and would mislead the next run and the other sites. */
+const withLastingOutputs = (stack: StateResource): StateResource => ({
+  ...stack,
+  outputs: Object.fromEntries(Object.entries(stack.outputs ?? {}).filter(([name]) => name in lastingOutputs)),
+});
 
 export function describeForgotten(state: Checkpoint, { stayingNodes }: Inventory): string {
   const count = resourcesOf(state).filter(isInCluster).length;
