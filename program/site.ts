@@ -8,6 +8,7 @@ import type { KeptLines } from "./kept-lines.ts";
 import { knownValues } from "./known-values.ts";
 import { outputsOf, type SiteOutputs } from "./outputs.ts";
 import type { Peer } from "./peers.ts";
+import { warnOfForeignSeals } from "./sealed-secrets.ts";
 import { buildCluster } from "./stages/cluster.ts";
 import { buildFirewall } from "./stages/firewall.ts";
 import { buildMachines } from "./stages/machines.ts";
@@ -58,6 +59,7 @@ export function buildSite({
   const { cluster, kubeconfig, provider } = buildCluster(plan, { secret, parent, machines, after, apiAt, before });
   buildWitness(plan, { secret, parent, after: [cluster.complete] });
   const known = knownValues(plan, { secret, parent, peers });
+  warnOfForeignSeals(plan, known.values);
   const { keys, made } = buildServices({ site, services: plan.services, ...known, provider, cluster, parent, mirror });
   return outputsOf(plan, {
     ...known,

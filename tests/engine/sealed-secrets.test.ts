@@ -1,22 +1,27 @@
 /** The key that opens SealedSecrets outlives the cluster: the real engine, in a simulated cluster that loses everything. */
 import assert from "node:assert/strict";
 import { createPrivateKey, X509Certificate } from "node:crypto";
+import { join } from "node:path";
+import { getAt } from "@isthmus/core";
+import { execa } from "execa";
 
 import { lookUpKey } from "../../cli/lib/backups/keys.ts";
 import { parseCheckpoint } from "../../cli/lib/pulumi/checkpoint.ts";
-import { disposing, must, needsPulumi } from "../kits/engine/harness.ts";
+import { disposing, must, needsPulumi, type Run } from "../kits/engine/harness.ts";
 import { Homelab } from "../kits/engine/homelab.ts";
+import { repository } from "../kits/fleets/two-sites.ts";
 import { inOrder } from "../kits/in-order.ts";
 
 describe("the keys of Sealed Secrets", function () {
   this.timeout(300_000);
   inOrder(this);
   let home: Homelab;
+  let firstUp: Run;
   before(needsPulumi);
   before(async () => {
     home = new Homelab("config/fixtures/valid/secrets-of-a-store", "home");
     await home.init(["sshKey"]);
-    must(await home.up());
+    firstUp = must(await home.up());
   });
   after(disposing(() => home.fleet));
 
@@ -30,6 +35,10 @@ describe("the keys of Sealed Secrets", function () {
     assert.ok(!certificate.checkPrivateKey(first!));
     assert.equal(second!.asymmetricKeyType, "rsa");
     assert.ok(new Date(certificate.validTo).getFullYear() > new Date().getFullYear() + 90);
+  });
+
+  it("do not open what was sealed for another cluster, and `up` says so", () => {
+    assert.match(firstUp.stdout, /no key of home opens SESSION_KEY of the SealedSecret reader\/reader-session/);
   });
 
   it("are found in the state by `isthmus backups`", async () => {
@@ -47,5 +56,36 @@ describe("the keys of Sealed Secrets", function () {
     assert.throws(() => entries("first"), /there is no Secret/);
     must(await home.up("--refresh"));
     assert.deepEqual([entries("first"), entries("second")], before);
+  });
+
+  const destroy = (...args: readonly string[]) =>
+    execa(process.execPath, [join(repository, "cli/isthmus.js"), "destroy", "home", "--config", home.folder, ...args], {
+      env: home.fleet.env,
+      reject: false,
+      all: true,
+      stdin: "ignore",
+    });
+  const named = "the keys that open your SealedSecrets: sealed-secrets-key-(first|second), sealed-secrets-key-";
+
+  it("outlive `destroy --lost-cluster`, and so do Vault's", async () => {
+    const before = [entries("first"), entries("second")];
+    const outputs = async () =>
+      JSON.parse(must(await home.pulumi("stack", "output", "-s", "home", "--json", "--show-secrets")).stdout) as object;
+    const unsealKeys = getAt(await outputs(), "unsealKeys");
+    const { exitCode, all } = await destroy("--lost-cluster", "--confirm", "home");
+    assert.equal(exitCode, 0, all);
+    assert.match(all, new RegExp(`DELETED.*\n  the tokens that open etcd's[^]*Kept in the state[^]*${named}`));
+    assert.deepEqual(await outputs(), { unsealKeys, databaseArchives: {} });
+    const { store } = home.fleet;
+    for (const { key } of store.list("kubernetes")) store.remove(key);
+    must(await home.up());
+    assert.deepEqual([entries("first"), entries("second")], before);
+  });
+
+  it("are named before a plain `destroy` deletes them", async () => {
+    const { exitCode, all } = await destroy("--confirm", "another");
+    assert.equal(exitCode, 1, all);
+    assert.match(all, new RegExp(`DELETED[^]*${named}`));
+    assert.doesNotMatch(all, /Kept in the state/);
   });
 });

@@ -13,6 +13,8 @@ openbao=2.7.2
 sops=3.12.2
 # renovate: datasource=conda depName=conda-forge/age
 age=1.3.1
+# renovate: datasource=conda depName=conda-forge/kubeseal
+kubeseal=0.27.1
 # renovate: datasource=conda depName=conda-forge/valkey-server
 valkey=9.1.0
 # renovate: datasource=conda depName=conda-forge/coredns
@@ -34,6 +36,7 @@ mc_folder=$cache/mc-$mc
 openbao_folder=$cache/openbao-$openbao
 sops_folder=$cache/sops-$sops
 age_folder=$cache/age-$age
+kubeseal_folder=$cache/kubeseal-$kubeseal
 valkey_folder=$cache/valkey-$valkey
 compose_folder=$cache/compose-$compose
 coredns_folder=$cache/coredns-$coredns
@@ -45,7 +48,7 @@ chrony_folder=$cache/chrony
 
 case ${1:-} in
   where)
-    printf '%s %s\n' minio "$minio_folder" mc "$mc_folder" vault "$openbao_folder" \
+    printf '%s %s\n' minio "$minio_folder" mc "$mc_folder" vault "$openbao_folder" kubeseal "$kubeseal_folder" \
       sops "$sops_folder" age-keygen "$age_folder" valkey-server "$valkey_folder" chronyd "$chrony_folder" tailscaled "$tailscale_folder" \
       coredns "$coredns_folder" restic "$restic_folder" traefik "$traefik_folder" docker-compose "$compose_folder" pull-image "$wharfie_folder"
     exit
@@ -119,6 +122,7 @@ conda "minio-server=$minio" "$minio_folder" bin/minio
 conda "minio-client=$mc" "$mc_folder" bin/mc
 conda "restic=$restic" "$restic_folder" bin/restic
 conda "go-sops=$sops" "$sops_folder" bin/sops
+conda "kubeseal=$kubeseal" "$kubeseal_folder" bin/kubeseal
 conda "age=$age" "$age_folder" bin/age-keygen
 
 # Debian's package, only unpacked: installing it would replace this machine's time daemon.

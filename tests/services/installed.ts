@@ -10,6 +10,7 @@ const scripts = {
   sops: "services/install.sh",
   chronyd: "services/install.sh",
   "age-keygen": "services/install.sh",
+  kubeseal: "services/install.sh",
   "valkey-server": "services/install.sh",
   "docker-compose": "services/install.sh",
   coredns: "services/install.sh",
