@@ -4,6 +4,7 @@ import { closest } from "fastest-levenshtein";
 import { getAt, quote, type ReleasePlan, type Values } from "@isthmus/core";
 import { chartData, coalesce, isRecord, type ChartData, type Json } from "./chart-data.ts";
 import { describe } from "../../../cli/lib/charts/validity/describe.ts";
+import { standIns } from "./object-schemas.ts";
 
 export { withoutCharts } from "./chart-data.ts";
 export { checkObject, withoutKubernetes } from "./object-schemas.ts";
@@ -62,7 +63,7 @@ export function checkRelease(release: Pick<ReleasePlan, "name" | "chart">, value
   if (bare(data.version) !== bare(chart.version)) return [tell(`the data at hand is of version ${data.version}`)];
   const problems = [
     ...unknownKeys(chart.name, data, values),
-    ...schemaProblems(data, coalesce(data.defaults, values), ""),
+    ...schemaProblems(data, coalesce(data.defaults, standIns(values) as Values), ""),
   ];
   return problems.map(tell);
 }

@@ -23,7 +23,7 @@ export function checkObject(manifest: Manifest): readonly string[] {
 }
 
 /** References stand for text that only the deployment knows; what waits for a peer, for the value it then has. */
-function standIns(value: unknown): unknown {
+export function standIns(value: unknown): unknown {
   if (isReference(value)) return "$linked" in value ? standIns(value.value) : "known when deployed";
   if (Array.isArray(value)) return value.map(standIns);
   if (!isRecord(value)) return value;

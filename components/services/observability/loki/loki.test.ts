@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { getAt } from "@isthmus/core";
+import { getAt, referencesIn } from "@isthmus/core";
 import { renderService } from "../../../../tests/kits/proofs/chart-values.ts";
 import { itFits } from "../../../../tests/kits/proofs/service-proof.ts";
 import { contextOf } from "../../../../tests/kits/proofs/site-facts.ts";
@@ -17,7 +17,9 @@ describe("loki", () => {
     const context = contextOf(loki, { instance: "logs" });
     const { values } = renderService(loki, context).releases[0]!;
     assert.deepEqual(getAt(values, "loki.storage.bucketNames.chunks"), "photos", "the bucket that was granted");
-    assert.equal(JSON.stringify(values).includes("$generated"), false);
+    const fingerprint = { $generated: "minio-bucket-photos", part: "fingerprint" };
+    assert.deepEqual(referencesIn(values), [fingerprint]);
+    assert.deepEqual(referencesIn(getAt(values, "singleBinary.podAnnotations")), [fingerprint], "restarts it");
     const [secret] = loki.objects(context);
     assert.equal(getAt(secret?.manifest, "stringData.AWS_ACCESS_KEY_ID"), "photos");
   });

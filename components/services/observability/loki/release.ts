@@ -1,4 +1,4 @@
-import type { ReleasePlan } from "@isthmus/core";
+import { passwordMarks, type ReleasePlan } from "@isthmus/core";
 import { charts } from "../pins.ts";
 import { bucketOf, port, type Context } from "./schema.ts";
 
@@ -24,7 +24,11 @@ export function lokiRelease(context: Context): ReleasePlan {
       serviceAccount: { automountServiceAccountToken: false },
       loki: configuration(context),
       singleBinary: {
-        podAnnotations: { "prometheus.io/scrape": "true", "prometheus.io/port": String(port) },
+        podAnnotations: {
+          "prometheus.io/scrape": "true",
+          "prometheus.io/port": String(port),
+          ...passwordMarks(args.store === "bucket" ? context.needs.granted("objectStore", bucketOf(context)) : {}),
+        },
         ...(args.store === "bucket" ? keys(context) : {}),
       },
       ...{ backend: none, read: none, write: none },
