@@ -56,6 +56,14 @@ keep_dumps() { # whoever dumps reads every database, and writes none
   } | server
 }
 
+mark_origins() { # a database that is created again gets another comment, and so its dumps get another folder
+  local database
+  while IFS= read -r database; do
+    server --execute="SET lock_wait_timeout = 5; ALTER DATABASE $(quoted "$database") COMMENT 'isthmus $(</proc/sys/kernel/random/uuid)'" || return 1
+  done < <(server --execute="SELECT schema_name FROM information_schema.schemata
+    WHERE schema_comment = '' AND schema_name NOT IN ('information_schema', 'mysql', 'performance_schema', 'sys')")
+}
+
 keep() {
   local file password failed=0
   server <<'SQL' || return 1
@@ -72,6 +80,7 @@ SQL
     fi
   done
   lock_out_others || failed=1
+  mark_origins || failed=1
   keep_dumps || failed=1
   return $failed
 }
