@@ -23,6 +23,7 @@ const anyText: Readonly<Record<string, string>> = {
   "site.config.isthmus:site.hosts.*.hostKey": "a public key: components/core/host-key.ts",
   "site.config.isthmus:site.hosts.*.api.acceptAnyCertificate.because": "a reason in words",
   "site.config.isthmus:site.proxmox.api.acceptAnyCertificate.because": "a reason in words",
+  "site.config.isthmus:site.proxmox.backup.standsAt": "a site, or a place in words",
   "site.config.isthmus:site.nodes.*.labels.*": "a label's value: components/core/labels.ts",
   "site.config.isthmus:site.nodes.*.taints[].value": "a taint's value: components/core/labels.ts",
   "site.config.isthmus:site.nodes.*.machine.hostKey": "a public key: components/core/host-key.ts",

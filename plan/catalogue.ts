@@ -14,7 +14,7 @@ import {
   systemUpgradeController,
 } from "@isthmus/apps";
 import type { Service } from "@isthmus/core";
-import { cloudnativePg, mariadb, minio, offsite, valkey } from "@isthmus/data";
+import { cloudnativePg, etcdRestoreTest, mariadb, minio, offsite, valkey } from "@isthmus/data";
 import { argoCd } from "@isthmus/delivery";
 import { external } from "@isthmus/external";
 import { authentik } from "@isthmus/identity";
@@ -67,6 +67,7 @@ export const catalogue: readonly Service[] = [
   nfs,
   localDisk,
   offsite,
+  etcdRestoreTest,
   cloudnativePg,
   mariadb,
   valkey,

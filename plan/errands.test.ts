@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Errand } from "@isthmus/availability";
+import { assess, type Errand } from "@isthmus/availability";
 import { load } from "../config/load.ts";
 import { sampleModel } from "../config/testing.ts";
 import { catalogue } from "./catalogue.ts";
@@ -94,6 +94,30 @@ describe("what services do outside of their site", () => {
     assert.deepEqual(needed(""), ["its buckets at s3.example.com are out of reach: internet, names"]);
     assert.deepEqual(needed("standsAt: site-b,"), ["its buckets at site-b are out of reach: site-b/kubernetes read"]);
     assert.deepEqual(needed("standsAt: site-a,"), []);
+  });
+
+  it("loses what is in a store with the site where that stands", () => {
+    const atRisk = (standsAt: string, sites: readonly string[]) => {
+      const { footprint } = defaultStacks((text) =>
+        text.replace(
+          "offsite: { peer: site-b }",
+          `offsite: { endpoint: https://s3.example.com, bucket: backups, accessKey: nasKey, secretKey: nasSecret, ${standsAt} }
+      nas: { service: external, provides: objectStore, endpoint: "https://s3.example.com", buckets: { loki: { accessKey: nasKey, secretKey: nasSecret } }, ${standsAt} }
+      loki: { use: { objectStore: nas } }`,
+        ),
+      );
+      const losses = sites.map((site) => ({ kind: "site", site }) as const);
+      return assess(footprint, [{ kind: "several", losses }])
+        .filter(({ service }) => ["site-a/loki", "site-a/vault"].includes(service))
+        .flatMap(({ dataAtRisk }) => dataAtRisk.filter(({ newest }) => newest === "all").map(({ data }) => data))
+        .filter((data) => /^the bucket|Raft/.test(data))
+        .sort();
+    };
+    const both = ["site-a", "site-b"];
+    assert.deepEqual(atRisk("", both), []);
+    assert.deepEqual(atRisk("standsAt: site-b", ["site-a"]), []);
+    assert.deepEqual(atRisk("standsAt: site-b", ["site-b"]), ["the bucket loki"]);
+    assert.deepEqual(atRisk("standsAt: site-b", both), ["a server's Raft log and data", "the bucket loki"]);
   });
 
   it("is told of alerts that go out", () => {

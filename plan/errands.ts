@@ -19,7 +19,7 @@ export function errandsOf(plan: ServicePlan, place: Place, sites: readonly Place
       ? []
       : [{ undone: "devices at the site do not find its names", needs: ["names"] } as const]),
     ...backups(plan, place, sites),
-    ...stored(plan, place, sites),
+    ...stored(plan, place),
     ...watched(plan, sites),
     ...handedOn(plan, sites),
     ...followed(plan, sites),
@@ -47,7 +47,12 @@ export function errandsOfCluster(place: Place): Errand[] {
     { undone: "nodes get no image that they have not got", needs: images },
     ...(snapshots.s3 === undefined
       ? []
-      : [{ undone: "snapshots of etcd stay on the servers", needs: wayTo(snapshots.s3.endpoint, place) }]),
+      : [
+          {
+            undone: "snapshots of etcd stay on the servers",
+            needs: wayToStore(snapshots.s3.endpoint, snapshots.s3.standsAt, place),
+          },
+        ]),
   ];
   return errands.filter(({ needs }) => needs.length > 0);
 }
@@ -58,19 +63,23 @@ function backups(plan: ServicePlan, place: Place, sites: readonly Place[]): Erra
   if (store === undefined) return [];
   const undone = `nothing is backed up to ${store.place}`;
   if (store.peer !== undefined) return atPeer({ site: store.peer, output: "objectStore", to: "write", undone }, sites);
-  const needs = typeof store.endpoint === "string" ? wayTo(new URL(store.endpoint).hostname, place) : [];
+  const needs = typeof store.endpoint === "string" ? wayToStore(new URL(store.endpoint).hostname, store.at, place) : [];
   return needs.length === 0 ? [] : [{ undone, needs }];
 }
 
-/** Buckets outside of the cluster. At another site they count as there as long as its cluster is. */
-function stored(plan: ServicePlan, place: Place, sites: readonly Place[]): Errand[] {
+/** A store at another site counts as there as long as that site's cluster is. */
+const wayToStore = (host: string, standsAt: string | undefined, place: Place): Beyond[] =>
+  standsAt !== undefined && place.facts.peers.some(({ name }) => name === standsAt)
+    ? [{ service: `${standsAt}/kubernetes`, to: "read" }]
+    : wayTo(host, place);
+
+/** Buckets outside of the cluster. */
+function stored(plan: ServicePlan, place: Place): Errand[] {
   const provider = place.services.find(({ instance }) => instance === plan.providers.objectStore);
   const store = provider?.offers.objectStore;
   if (store?.standsAt === undefined || store.standsAt === place.facts.name) return [];
   const undone = `its buckets at ${store.standsAt} are out of reach`;
-  const needs: Beyond[] = sites.some(({ facts }) => facts.name === store.standsAt)
-    ? [{ service: `${store.standsAt}/kubernetes`, to: "read" }]
-    : wayTo(new URL(store.endpoint).hostname, place);
+  const needs = wayToStore(new URL(store.endpoint).hostname, store.standsAt, place);
   return needs.length === 0 ? [] : [{ undone, needs }];
 }
 

@@ -40,6 +40,7 @@ import { checkRollouts } from "./rules/rollouts.ts";
 import { checkSharedNames } from "./rules/shared-names.ts";
 import { checkStartCircles } from "./rules/start-circles.ts";
 import { checkStateName } from "./rules/state-name.ts";
+import { checkStorePlaces } from "./rules/store-places.ts";
 import { checkWitness } from "./rules/witness.ts";
 import { withController } from "./overlay-controller.ts";
 import { neededSecrets } from "./secrets.ts";
@@ -93,6 +94,7 @@ export function planFleet(model: Model): FleetPlan {
   const findings = [
     ...checkState(model),
     ...checkStateName(model, sites),
+    ...checkStorePlaces(sites),
     ...checkNetworks(model),
     ...checkClusterNetworks(model),
     ...checkOverlay(model),

@@ -1,9 +1,10 @@
 import { controlPlaneOf, placedService, type FleetFootprint, type PlacedService } from "@isthmus/availability";
-import { below, type Backup, type ControlPlaneFacts, type Duration, type SiteFacts } from "@isthmus/core";
+import { below, siteOfStore, type Backup, type ControlPlaneFacts, type Duration } from "@isthmus/core";
 import { localPathClass } from "@isthmus/k3s";
 import { imagesFrom } from "./cold-start/pulls.ts";
 import { answeringIn, providersAt, type Answering } from "./cold-start/stand-ins.ts";
 import { errandsOf, errandsOfCluster, errandsWithout } from "./errands.ts";
+import { outsideBuckets } from "./outside-buckets.ts";
 import type { SitePlan } from "./plans.ts";
 import { seenFailures } from "./seen-failures.ts";
 import type { ServicePlan } from "./service-plans.ts";
@@ -46,6 +47,7 @@ function placedAmong(service: ServicePlan, plan: SitePlan, answering: Answering)
       ...placed.providers,
       ...Object.fromEntries(behind.map(([capability, provider]) => [capability, providerOf(provider)])),
     },
+    keptOutside: outsideBuckets(service, plan),
     imagesFrom: imagesFrom(service, plan, answering).filter((one) => one.service !== placed.id),
   };
 }
@@ -56,7 +58,7 @@ export const controlPlaneFacts = ({
   facts,
   services,
 }: Pick<SitePlan, "site" | "facts" | "services">): ControlPlaneFacts => ({
-  backup: etcdBackup(site, facts),
+  backup: etcdBackup({ site, facts, services }),
   storageClasses: [
     ...(facts.kubernetes.localStorage ? [localPathClass(facts.topology)] : []),
     ...services.flatMap(({ footprint: { workloads, storageClasses = [] } }) =>
@@ -66,19 +68,26 @@ export const controlPlaneFacts = ({
 });
 
 /** Snapshots count as a backup where they leave the servers. */
-function etcdBackup({ kubernetes: { snapshots } }: SitePlan["site"], { name, kubernetes }: SiteFacts): Backup {
+function etcdBackup({
+  site,
+  facts: { name, kubernetes },
+  services,
+}: Pick<SitePlan, "site" | "facts" | "services">): Backup {
+  const { snapshots } = site.kubernetes;
   const { pauseMinutes } = kubernetes.snapshots;
   if (snapshots.s3 === undefined || !Number.isFinite(pauseMinutes))
     return {
       none: "snapshots of etcd stay on the servers' own disks: kubernetes.snapshots.s3 is not set",
       lacking: true,
     };
-  const { bucket, endpoint, atThisSite } = snapshots.s3;
+  const { bucket, endpoint } = snapshots.s3;
+  const [restoredEvery] = services.flatMap(({ footprint }) => footprint.restoresEtcdEvery ?? []);
   return {
     by: "k3s' snapshots of etcd",
     to: `the bucket ${bucket} at ${endpoint}`,
-    ...(atThisSite ? { at: name } : {}),
+    ...siteOfStore(snapshots.s3, name),
     every: roundDuration(pauseMinutes),
+    ...(restoredEvery === undefined ? {} : { restoredEvery }),
   };
 }
 

@@ -90,6 +90,15 @@ function snapshotFacts({ schedule, s3 }: SiteModel["kubernetes"]["snapshots"]): 
     pauseMinutes: longestPause(schedule) ?? Infinity,
     oldestMinutes: oldestSnapshot(schedule),
     stored: s3 !== undefined,
+    ...(s3 && {
+      store: {
+        endpoint: `https://${s3.endpoint}`,
+        region: s3.region,
+        bucket: s3.bucket,
+        folder: s3.folder,
+        ...(s3.ca === undefined ? {} : { ca: s3.ca }),
+      },
+    }),
   };
 }
 

@@ -65,6 +65,8 @@ export type * from "./opening.ts";
 export * from "./shared-rules.ts";
 export * from "./sidecar.ts";
 export * from "./stated-digest.ts";
+export * from "./restore-test.ts";
+export * from "./store-place.ts";
 export * from "./store-upload.ts";
 export * from "./source-path.ts";
 export * from "./topology.ts";

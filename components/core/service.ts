@@ -17,7 +17,7 @@ import type { Taint } from "./node.ts";
 import type { ObjectPlan, ReleasePlan, SetUp } from "./plan.ts";
 import type { Priority } from "./priority.ts";
 import type { Privileges } from "./privilege.ts";
-import type { Bytes, Cpu } from "./quantity.ts";
+import type { Bytes, Cpu, Duration } from "./quantity.ts";
 import type { Generated, Reference } from "./reference.ts";
 import type { SiteFacts } from "./site-facts.ts";
 import type { SourcePath } from "./source-path.ts";
@@ -87,6 +87,8 @@ export interface Footprint {
   readonly callersNotKnown?: true | undefined;
   /** Why nothing is known of what it survives and needs, although it runs something. Absent: all of that is stated. */
   readonly notStated?: string | undefined;
+  /** How often it restores a snapshot of etcd as a test. Absent: it does not. */
+  readonly restoresEtcdEvery?: Duration | undefined;
   /** Pods that run for a moment: when its releases are installed, changed, deleted or tested, or by schedule. Default: none. */
   readonly hooks?: readonly HookPod[] | undefined;
 }

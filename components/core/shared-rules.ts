@@ -56,6 +56,14 @@ export const unknownPeerRule = defineRule({
   oncePerName: true,
 });
 
+export const nothingToRestoreRule = defineRule({
+  id: "nothing-to-restore",
+  severity: "high",
+  summary: "A restore test has backups in a store to fetch.",
+  fix: "Add the store, or remove the test.",
+  docs: "docs/guide/backups.md#test-other-backups",
+});
+
 export const unknownPoolRule = defineRule({
   id: "unknown-pool",
   severity: "high",

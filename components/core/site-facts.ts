@@ -40,6 +40,9 @@ export interface SnapshotFacts {
   readonly oldestMinutes: number;
   /** Whether they are brought to an object store, too. */
   readonly stored: boolean;
+  /** Where in it. `endpoint` is a URL, `ca` in PEM. */
+  readonly store?:
+    (Readonly<Record<"endpoint" | "region" | "bucket" | "folder", string>> & { readonly ca?: string }) | undefined;
 }
 
 /** The site as services see it: plain facts, nothing of Pulumi. */

@@ -33,11 +33,38 @@ interface Mount {
   readonly readOnly?: true;
 }
 
-/** A pod that writes files by one program, and then brings them to a backup store by rclone. */
-export interface StoreUpload {
+export interface StoreAccess {
   readonly store: BackupStoreOffer;
   /** Of {@link storeSecret}. */
   readonly secret: string;
+}
+
+const variable = (name: string, value: string) => ({ name, value });
+
+/** What a container with rclone needs to know the store as `store:`, and the volumes of its pod for that. */
+export function storeClient({ store, secret }: StoreAccess) {
+  const ca = store.ca === undefined ? [] : [{ key: "ca.crt", path: "ca.crt" }];
+  return {
+    env: [
+      // It writes a file of settings wherever it finds none, and makes no bucket.
+      variable("RCLONE_CONFIG", "/tmp/rclone.conf"),
+      variable("RCLONE_S3_NO_CHECK_BUCKET", "true"),
+      ...ca.map(() => variable("RCLONE_CA_CERT", "/store/ca.crt")),
+    ],
+    envFrom: [{ secretRef: { name: secret } }],
+    volumeMounts: [
+      { name: "scratch", mountPath: "/tmp" },
+      ...ca.map(() => ({ name: "store", mountPath: "/store", readOnly: true })),
+    ],
+    volumes: [
+      { name: "scratch", emptyDir: { sizeLimit: "16Mi" } },
+      ...ca.map((item) => ({ name: "store", secret: { secretName: secret, defaultMode: 0o440, items: [item] } })),
+    ],
+  };
+}
+
+/** A pod that writes files by one program, and then brings them to a backup store by rclone. */
+export interface StoreUpload extends StoreAccess {
   /** What makes the files. */
   readonly make: {
     readonly name: string;
@@ -64,8 +91,7 @@ export interface StoreUpload {
 
 function uploadPod({ store, secret, make, bring, files, volumes, securityContext, serviceAccountName }: StoreUpload) {
   const { sizeLimit, ...mount } = files;
-  const variable = (name: string, value: string) => ({ name, value });
-  const items = [{ key: "ca.crt", path: "ca.crt" }];
+  const client = storeClient({ store, secret });
   return {
     restartPolicy: "Never",
     ...(serviceAccountName === undefined ? {} : { serviceAccountName }),
@@ -80,26 +106,14 @@ function uploadPod({ store, secret, make, bring, files, volumes, securityContext
         env: [
           variable("FOLDER", `${store.bucket}/${bring.folder}`),
           variable("KEEP_DAYS", String(bring.keepDays)),
-          // It writes a file of settings wherever it finds none, and makes no bucket.
-          variable("RCLONE_CONFIG", "/tmp/rclone.conf"),
-          variable("RCLONE_S3_NO_CHECK_BUCKET", "true"),
-          ...(store.ca === undefined ? [] : [variable("RCLONE_CA_CERT", "/store/ca.crt")]),
+          ...client.env,
         ],
-        envFrom: [{ secretRef: { name: secret } }],
-        volumeMounts: [
-          mount,
-          { name: "scratch", mountPath: "/tmp" },
-          ...(store.ca === undefined ? [] : [{ name: "store", mountPath: "/store", readOnly: true }]),
-        ],
+        envFrom: client.envFrom,
+        volumeMounts: [mount, ...client.volumeMounts],
         ...limited,
       },
     ],
-    volumes: [
-      ...volumes,
-      { name: mount.name, emptyDir: { sizeLimit } },
-      { name: "scratch", emptyDir: { sizeLimit: "16Mi" } },
-      ...(store.ca === undefined ? [] : [{ name: "store", secret: { secretName: secret, defaultMode: 0o440, items } }]),
-    ],
+    volumes: [...volumes, { name: mount.name, emptyDir: { sizeLimit } }, ...client.volumes],
   };
 }
 

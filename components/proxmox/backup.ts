@@ -7,6 +7,13 @@ const day = "(mon|tue|wed|thu|fri|sat|sun)";
 /** The key `proxmox.backup`. Retention: https://pve.proxmox.com/pve-docs/chapter-vzdump.html#vzdump_retention */
 export const backupSchema = z.strictObject({
   storage: storage.describe("Storage with content Backup, such as a Proxmox Backup Server."),
+  standsAt: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      "The site that the storage stands at, such as site-b, or a place outside of all in words. `isthmus backups` tells from it whether the backups outlive this site. Default: not known.",
+    ),
   schedule: z
     .string()
     .regex(
@@ -43,13 +50,14 @@ const longestJobId = 50;
 export function planBackup(
   site: string,
   pool: string,
-  { keep = {}, ...job }: z.output<typeof backupSchema>,
+  { keep = {}, storage, schedule }: z.output<typeof backupSchema>,
 ): BackupJob {
   const retention = Object.entries(keep).map(([period, count]) => [`keep-${period}`, String(count)] as const);
   return {
     id: `isthmus-${site}`.slice(0, longestJobId),
     pool,
-    ...job,
+    storage,
+    schedule,
     pruneBackups: retention.length === 0 ? { "keep-all": "1" } : Object.fromEntries(retention),
     notesTemplate: "{{guestname}}: never restore an etcd server or a Longhorn node into a running cluster. Rebuild it.",
   };

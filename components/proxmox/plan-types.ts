@@ -130,6 +130,8 @@ export interface VmsPlan {
   /** For a VM the one that is made before it, by their names. */
   readonly lanes: Readonly<Record<string, string>>;
   readonly backup?: BackupJob;
+  /** Where its storage stands: a site, or a place outside of all. Absent: not stated. */
+  readonly backupAt?: string;
   readonly ha?: HaPlan;
   readonly snapshotBeforeUpdate: boolean;
   /** VMs that must not run again from a snapshot or backup, by name, each with the reason. */

@@ -29,6 +29,7 @@ export function planVms(site: SiteVms): VmsPlan {
     vms,
     lanes: cloneLanes(vms, parallelClones),
     ...(backup === undefined || pool === undefined ? {} : { backup: planBackup(site.site, pool, backup) }),
+    ...(backup?.standsAt === undefined ? {} : { backupAt: backup.standsAt }),
     ...(site.proxmox.highAvailability ? { ha: planHa(site) } : {}),
     snapshotBeforeUpdate,
     neverRestored: neverRestored(site),

@@ -87,3 +87,18 @@ registry-follows-itself:
     value: '"cabin"'
     problem: '"cabin" is not another site of the fleet'
     fix: "write `home`"
+
+store-of-snapshots:
+  base: two-sites
+  edit:
+  - file: Pulumi.home.yaml
+    replace: "      version: v1.34.3+k3s1\n"
+    with: "      version: v1.34.3+k3s1\n      snapshots: { s3: { endpoint: s3.example.com, bucket: etcd, folder: home, standsAt: cabbin } }\n"
+  expected:
+  - rule: unknown-peer
+    file: Pulumi.home.yaml
+    line: 20
+    path: kubernetes.snapshots.s3.standsAt
+    value: '"cabbin"'
+    problem: there is no site "cabbin"
+    fix: name one of the sites (home, cabin), or remove `standsAt` if the store is outside of all

@@ -14,7 +14,7 @@ explicit:
     path: services.proxy.service
     value: '"nginx"'
     problem: '"nginx" is not a service'
-    fix: write `metallb`, `external-dns`, `cert-manager`, `gateway-api`, `traefik`, `linkerd`, `calico`, `own-cni`, `longhorn`, `nfs`, `local-disk`, `offsite`, `cloudnative-pg`, `mariadb`, `valkey`, `minio`, `vault`, `external-secrets`, `sealed-secrets`, `secrets-store-csi`, `authentik`, `monitoring`, `probes`, `loki`, `alloy`, `tempo`, `proxmox-exporter`, `smartctl-exporter`, `ups-exporter`, `reloader`, `system-upgrade-controller`, `litmus`, `harbor`, `nvidia-device-plugin`, `argo-cd`, `home-assistant`, `immich`, `pihole`, `filebrowser`, `nginx-proxy-manager`, `beszel`, `laravel`, `app`, `external` or `own`
+    fix: write `metallb`, `external-dns`, `cert-manager`, `gateway-api`, `traefik`, `linkerd`, `calico`, `own-cni`, `longhorn`, `nfs`, `local-disk`, `offsite`, `etcd-restore-test`, `cloudnative-pg`, `mariadb`, `valkey`, `minio`, `vault`, `external-secrets`, `sealed-secrets`, `secrets-store-csi`, `authentik`, `monitoring`, `probes`, `loki`, `alloy`, `tempo`, `proxmox-exporter`, `smartctl-exporter`, `ups-exporter`, `reloader`, `system-upgrade-controller`, `litmus`, `harbor`, `nvidia-device-plugin`, `argo-cd`, `home-assistant`, `immich`, `pihole`, `filebrowser`, `nginx-proxy-manager`, `beszel`, `laravel`, `app`, `external` or `own`
 
 name-of-an-instance:
   base: public-routes
@@ -38,7 +38,7 @@ name-of-an-instance:
     path: services.traefik-private
     value: '"traefik-private"'
     problem: '"traefik-private" is not a service'
-    fix: "say which service it is with `service: NAME`: metallb, external-dns, cert-manager, gateway-api, traefik, linkerd, calico, own-cni, longhorn, nfs, local-disk, offsite, cloudnative-pg, mariadb, valkey, minio, vault, external-secrets, sealed-secrets, secrets-store-csi, authentik, monitoring, probes, loki, alloy, tempo, proxmox-exporter, smartctl-exporter, ups-exporter, reloader, system-upgrade-controller, litmus, harbor, nvidia-device-plugin, argo-cd, home-assistant, immich, pihole, filebrowser, nginx-proxy-manager, beszel, laravel, app, external, own"
+    fix: "say which service it is with `service: NAME`: metallb, external-dns, cert-manager, gateway-api, traefik, linkerd, calico, own-cni, longhorn, nfs, local-disk, offsite, etcd-restore-test, cloudnative-pg, mariadb, valkey, minio, vault, external-secrets, sealed-secrets, secrets-store-csi, authentik, monitoring, probes, loki, alloy, tempo, proxmox-exporter, smartctl-exporter, ups-exporter, reloader, system-upgrade-controller, litmus, harbor, nvidia-device-plugin, argo-cd, home-assistant, immich, pihole, filebrowser, nginx-proxy-manager, beszel, laravel, app, external, own"
 
 promise-for-nobody:
   base: three-raspberry-pis
@@ -71,7 +71,7 @@ typo:
     path: services.metalb
     value: '"metalb"'
     problem: '"metalb" is not a service'
-    fix: "did you mean `metallb`? If not, say which service it is with `service: NAME`: metallb, external-dns, cert-manager, gateway-api, traefik, linkerd, calico, own-cni, longhorn, nfs, local-disk, offsite, cloudnative-pg, mariadb, valkey, minio, vault, external-secrets, sealed-secrets, secrets-store-csi, authentik, monitoring, probes, loki, alloy, tempo, proxmox-exporter, smartctl-exporter, ups-exporter, reloader, system-upgrade-controller, litmus, harbor, nvidia-device-plugin, argo-cd, home-assistant, immich, pihole, filebrowser, nginx-proxy-manager, beszel, laravel, app, external, own"
+    fix: "did you mean `metallb`? If not, say which service it is with `service: NAME`: metallb, external-dns, cert-manager, gateway-api, traefik, linkerd, calico, own-cni, longhorn, nfs, local-disk, offsite, etcd-restore-test, cloudnative-pg, mariadb, valkey, minio, vault, external-secrets, sealed-secrets, secrets-store-csi, authentik, monitoring, probes, loki, alloy, tempo, proxmox-exporter, smartctl-exporter, ups-exporter, reloader, system-upgrade-controller, litmus, harbor, nvidia-device-plugin, argo-cd, home-assistant, immich, pihole, filebrowser, nginx-proxy-manager, beszel, laravel, app, external, own"
 
 after-nobody:
   base: three-raspberry-pis

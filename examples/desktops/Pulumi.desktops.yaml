@@ -71,7 +71,7 @@ config:
         service: mariadb
         size: 50Gi
         memory: 2Gi
-        backup: { at: "02:00", keep: 56d }
+        backup: { at: "02:00", keep: 56d, test: {} }
         placement: { required: { app-type: db }, tolerations: [{ key: app-type, value: db, effect: NoSchedule }] }
       shop:
         service: laravel

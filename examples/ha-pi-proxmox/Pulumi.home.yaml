@@ -133,7 +133,9 @@ config:
         service: external
         provides: objectStore
         endpoint: https://truenas.home.arpa:9000
+        standsAt: home
         buckets: { loki: { accessKey: truenasKey, secretKey: truenasSecret } }
+      etcd-restore-test: { accessKey: truenasKey, secretKey: truenasSecret }
       longhorn:
         replicas: 3
         disks: [nvme]
@@ -147,7 +149,7 @@ config:
         # It opens by itself after a power cut.
         unseal: cluster
         # To TrueNAS, encrypted as it keeps itself.
-        snapshots: { every: 1d, keep: 30 }
+        snapshots: { every: 1d, keep: 30, test: {} }
         reach: { pool: private, address: 10.0.20.201 }
         hostName: vault.home.home.arpa
       monitoring:

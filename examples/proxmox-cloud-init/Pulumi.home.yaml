@@ -16,7 +16,7 @@ config:
         token: { id: isthmus@pve!isthmus, secret: proxmoxToken }
       ssh: { user: isthmus, privateKey: proxmoxSshKey }
       pool: isthmus
-      backup: { storage: pbs, keep: { daily: 7, weekly: 4, monthly: 3 } }
+      backup: { storage: pbs, standsAt: home, keep: { daily: 7, weekly: 4, monthly: 3 } }
       snapshotBeforeUpdate: true
       image:
         url: https://cloud-images.ubuntu.com/releases/noble/release-20261017/ubuntu-24.04-server-cloudimg-amd64.img

@@ -103,7 +103,8 @@ export class MariadbPods {
   readonly store = (): Promise<Ran> =>
     this.job.exec([
       ...["env", "RCLONE_CONFIG_STORE_TYPE=local", "FOLDER=/files/store"],
-      ...commandOf(listAt(podOf("CronJob"), "containers")[0] ?? {}),
+      // Its image is Alpine.
+      ...["busybox", "sh", ...commandOf(listAt(podOf("CronJob"), "containers")[0] ?? {}).slice(1)],
     ]);
   readonly restore = (database: string, dump: Uint8Array): Promise<Ran> =>
     this.server.exec(["/restore/restore.sh", database], dump);

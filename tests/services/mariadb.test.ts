@@ -1,12 +1,13 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { execa } from "execa";
 import { inOrder } from "../kits/in-order.ts";
 import { until } from "../kits/lab/command.ts";
 import { PodLab } from "../kits/pods/lab.ts";
 import { afterwards } from "./afterwards.ts";
 import { MariadbPods, whole } from "./mariadb-pods.ts";
+import { RestoreTestPod } from "./restore-test-pod.ts";
 import { packagesMissing, podProgramsMissing, requireAll } from "./programs.ts";
 
 describe("MariaDB with what a homelab renders for it", function () {
@@ -14,11 +15,13 @@ describe("MariaDB with what a homelab renders for it", function () {
   this.timeout(120_000);
   const later = afterwards(this);
   let pods: MariadbPods;
+  let lab: PodLab;
+  let test: RestoreTestPod;
 
   before(async function () {
-    const programs = packagesMissing({ mariadbd: "mariadb-server", rclone: "rclone" });
+    const programs = packagesMissing({ mariadbd: "mariadb-server", rclone: "rclone", busybox: "busybox" });
     requireAll(this, [...podProgramsMissing(), ...programs]);
-    const lab = await PodLab.create();
+    lab = await PodLab.create();
     later(() => lab.remove());
     pods = await MariadbPods.create(lab);
     await pods.job.start();
@@ -139,7 +142,7 @@ describe("MariaDB with what a homelab renders for it", function () {
 
   it("leaves nothing that looks whole where a dump is cut off; the others are stored, and the job fails", async () => {
     whole(await pods.store());
-    const stored = (): readonly string[] => readdirSync(join(pods.job.volume("files"), "store/shop"));
+    const stored = (): readonly string[] => inStore("shop");
     assert.equal(stored().length, 1);
     await pods.job.exec(["sh", "-c", "rm /files/*.sql.gz"]);
     const dumping = pods.dump();
@@ -153,6 +156,85 @@ describe("MariaDB with what a homelab renders for it", function () {
     assert.equal(code, 1);
     assert.match(out, /^not dumped: shop *$/m);
     assert.equal(stored().length, 1);
+  });
+
+  const inStore = (database: string): readonly string[] =>
+    readdirSync(join(pods.job.volume("files"), "store", database), { recursive: true, encoding: "utf8" })
+      .filter((path) => path.endsWith(".sql.gz"))
+      .sort();
+  async function handOver(): Promise<void> {
+    await test.sh("rm -rf /tmp/store /tmp/few");
+    await execa("cp", ["-a", join(pods.job.volume("files"), "store"), test.pod.volume("scratch")]);
+    await execa("chmod", ["-R", "a+rwX", test.pod.volume("scratch")]);
+  }
+  const age = (when: string) => pods.job.exec(["sh", "-c", `find /files/store -type f | xargs touch -d '${when}'`]);
+
+  it("passes the restore test, which fails on a dump that is cut off, does not load, or changes rows", async () => {
+    const env = { RCLONE_CONFIG_STORE_TYPE: "local", FOLDER: "/tmp/store", SETS: "shop=shop" };
+    const usr = await lab.image("restore-test", {});
+    test = await RestoreTestPod.create(lab, {
+      example: "desktops",
+      name: "mysql-mariadb-restore-test",
+      usr,
+      env,
+    });
+    await handOver();
+    await test.passes(/^shop\/\w{12}\/\S+\.sql\.gz is restored, with every row$/m);
+    // Few rows are enough from here on.
+    await test.sh("cd /tmp; gzip -dc store/shop/*/*.gz | grep -v '^([0-9]*,.*,$' >few; rm -r store/shop/*");
+    const sabotage = (filter: string) => test.sh(`(${filter}) </tmp/few >/tmp/store/shop/new.sql.gz`);
+    await sabotage("gzip | head -c -30");
+    await test.fails(/shop\/new.sql.gz is damaged or cut off/);
+    await sabotage("sed 's/^CREATE TABLE `safe`/CREATE TABEL `safe`/' | gzip");
+    await test.fails(/does not load/);
+    await sabotage("sed 's/`note` text/`note` char(3)/' | gzip");
+    await test.fails(/other rows come back/);
+  });
+
+  it("never displaces the dumps of a lost database by those of one that was created again", async () => {
+    const [good = ""] = inStore("shop");
+    await pods.administer("DROP DATABASE shop; DROP DATABASE shop_before; DROP DATABASE shopX2; DROP DATABASE shop_2");
+    const kept = pods.kept();
+    pods.claim({ shop: "the-third-password" });
+    await kept;
+    const dumpAndStore = async () => {
+      await age("100 days ago");
+      await pods.job.exec(["sh", "-c", "rm /files/*.sql.gz"]);
+      whole(await pods.dump());
+      return pods.store();
+    };
+    const empty = await dumpAndStore();
+    assert.equal(empty.code, 1);
+    assert.match(empty.out, /shop is empty, and its last dump is not/);
+    assert.deepEqual(inStore("shop"), [good]);
+
+    whole(
+      await pods.ask(
+        "shop",
+        `USE shop; CREATE TABLE odd (id INT, part FLOAT, bytes BLOB, note TEXT, twice INT AS (id * 2));
+      INSERT INTO odd (id, part, bytes, note) VALUES (1, 1/3, 0x00FF0A, 'a;\\n(b),'), (2, NULL, '', _utf8mb4 0xF09F8FA0);
+      CREATE VIEW seen AS SELECT id FROM odd; CREATE SEQUENCE numbers; CREATE TABLE none (id INT);
+      CREATE TRIGGER copied AFTER INSERT ON odd FOR EACH ROW INSERT INTO none VALUES (1)`,
+      ),
+    );
+    assert.match(whole(await dumpAndStore()), /shop has shrunk to less than half/);
+    const [first = ""] = inStore("shop").filter((path) => basename(path) !== basename(good));
+    await until(
+      "a dump has another name",
+      () => !first.includes(new Date().toISOString().slice(11, 19).replaceAll(":", "")),
+    );
+    whole(await dumpAndStore());
+    const left = inStore("shop");
+    assert.deepEqual(
+      [good, `held/${basename(good)}`, first].map((path) => left.includes(path)),
+      [true, true, false],
+    );
+    assert.equal(left.length, 3);
+  });
+
+  it("passes the restore test with views, triggers and sequences of an owner whom the temporary server lacks", async () => {
+    await handOver();
+    await test.passes(/is restored, with every row/);
   });
 
   const dumps = (): readonly string[] => readdirSync(pods.job.volume("files")).sort();

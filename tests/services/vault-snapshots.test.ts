@@ -1,23 +1,24 @@
 import assert from "node:assert/strict";
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { listAt, mapAt, textAt, type Json } from "../../cli/lib/charts/kubernetes.ts";
 import { inOrder } from "../kits/in-order.ts";
 import { until } from "../kits/lab/command.ts";
 import { commandOf, type Pod } from "../kits/pods/pod.ts";
 import { afterwards } from "./afterwards.ts";
+import { whenFull } from "./backup-suite.ts";
+import { account, startBucketServer } from "./bucket-server.ts";
 import { objectOf, siteOf } from "./default-stacks.ts";
 import { heldIn } from "./held.ts";
 import { installedFolder, installMissing } from "./installed.ts";
-import { give, start, workFolder } from "./process.ts";
 import { packagesMissing, requireAll } from "./programs.ts";
+import { RestoreTestPod } from "./restore-test-pod.ts";
 import { filesIn, requireVaultLab, tokenOf, VaultLab } from "./vault-lab.ts";
 
 const site = siteOf("site-a");
 const template = mapAt(objectOf(site, "CronJob", "snapshots"), "spec", "jobTemplate", "spec", "template", "spec");
 const [take = {}] = listAt(template, "initContainers");
 const [store = {}] = listAt(template, "containers");
-const account = { accessKey: "site-a", secretKey: "the-key-of-the-store" };
 
 describe("snapshots of Vault, by the real OpenBao, rclone and MinIO", function () {
   inOrder(this);
@@ -25,48 +26,18 @@ describe("snapshots of Vault, by the real OpenBao, rclone and MinIO", function (
   const later = afterwards(this);
   let lab: VaultLab;
   let job: Pod;
+  let storeVariables: Readonly<Record<string, string>>;
+  let restoreTest: RestoreTestPod;
   let formerKey = "";
 
   before(async function () {
-    requireAll(this, [...packagesMissing({ rclone: "rclone" }), ...installMissing("minio")]);
+    requireAll(this, [...packagesMissing({ rclone: "rclone", busybox: "busybox" }), ...installMissing("minio")]);
     lab = await VaultLab.create(requireVaultLab(this), later);
     await lab.start();
-    await startStore();
+    const server = { address: lab.lab.ownAddress, bucket: "backups-site-a", authority: lab.vault.authority };
+    storeVariables = await startBucketServer(server, later);
     job = await jobPod();
   });
-
-  /** The other site's store, with a certificate of the same authority. */
-  async function startStore(): Promise<void> {
-    const { ownAddress } = lab.lab;
-    const folder = workFolder("snapshots");
-    later(() => {
-      folder.remove();
-    });
-    const certificate = lab.vault.authority.issueFor([], [ownAddress]);
-    for (const part of ["data/backups-site-a", "certificates"]) mkdirSync(join(folder.path, part), { recursive: true });
-    writeFileSync(join(folder.path, "certificates/public.crt"), certificate["tls.crt"]);
-    writeFileSync(join(folder.path, "certificates/private.key"), certificate["tls.key"]);
-    for (const part of [
-      "data",
-      "data/backups-site-a",
-      "certificates",
-      "certificates/public.crt",
-      "certificates/private.key",
-    ])
-      give(join(folder.path, part));
-    // Nobody may look into the home of whoever installed it.
-    copyFileSync(join(installedFolder("minio"), "bin/minio"), join(folder.path, "minio"));
-    const root = [`MINIO_ROOT_USER=${account.accessKey}`, `MINIO_ROOT_PASSWORD=${account.secretKey}`];
-    const server = ["server", join(folder.path, "data"), "--address", `${ownAddress}:9000`];
-    const certificates = ["--certs-dir", join(folder.path, "certificates")];
-    const minio = start("env", [...root, join(folder.path, "minio"), ...server, ...certificates], folder.path);
-    later(() => minio.stop());
-    await until("the store answers", () => minio.said().includes("API: "), { timeoutMs: 60_000 }).catch(
-      (error: unknown) => {
-        throw new Error(`${String(error)}\n${minio.said()}`);
-      },
-    );
-  }
 
   /** The job's pod with its containers in one, which waits for their commands. */
   async function jobPod(): Promise<Pod> {
@@ -124,6 +95,32 @@ describe("snapshots of Vault, by the real OpenBao, rclone and MinIO", function (
     const [snapshot = "", ...others] = await stored();
     assert.deepEqual(others, []);
     assert.match(snapshot, /^vault\/vault\/[0-9a-f-]{36}\/\d{4}-\d\d-\d\dT\d{6}Z\.snap$/);
+  });
+
+  const keysOf = (keys: string) => ({ "Secret/vault-unseal": { keys }, "Secret/snapshot-store": { "ca.crt": "" } });
+  const anotherKey = Buffer.alloc(32, 1).toString("base64");
+
+  it("pass the restore test, with the right key after that of another time", async () => {
+    restoreTest = await RestoreTestPod.create(lab.lab, {
+      example: "ha-pi-proxmox",
+      name: "snapshots-restore-test",
+      usr: await lab.lab.image("restore-test", { over: [installedFolder("vault")] }),
+      env: { ...storeVariables, FOLDER: "backups-site-a/vault/vault" },
+      held: keysOf(`${anotherKey}\n${formerKey}`),
+    });
+    await restoreTest.passes(/\.snap is restored, opened and read$/);
+  });
+
+  // Each run starts two servers.
+  whenFull("fail the restore test when cut off, without the canary, or with another Vault's key", async () => {
+    const other = "store:backups-site-a/vault/vault/another-vault";
+    await run(["sh", "-c", `head -c -200 /snapshot/vault.snap | rclone rcat ${other}/new.snap`]);
+    await restoreTest.fails(/new.snap is damaged or cut off/);
+
+    await run(["rclone", "delete", other]);
+    await restoreTest.fails(/lacks the policy moved/, "POLICY=moved");
+    restoreTest.pod.hold(keysOf(anotherKey));
+    await restoreTest.fails(/no key of this Vault opens/);
   });
 
   it("are removed when they are too old, once a newer one is there", async () => {

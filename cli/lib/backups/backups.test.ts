@@ -50,6 +50,22 @@ describe("what a site stores", function () {
     );
   });
 
+  it("names each restore test, or how to get one, and the buckets in a store that others run", () => {
+    const stored = storedIn("examples/ha-pi-proxmox", "home");
+    const about = (what: string) => stored.find((one) => one.what === what) ?? assert.fail(what);
+    assert.deepEqual(
+      ["etcd", "a server's Raft log and data"].map(about).map(({ namespace, witness }) => ({ namespace, ...witness })),
+      [
+        { namespace: "etcd-restore-test", kind: "etcd", test: "etcd-restore-test" },
+        { namespace: "vault", kind: "job", backup: "snapshots", test: "snapshots-restore-test" },
+      ],
+    );
+    const told = (what: string) => describeBackups([about(what)], now, plain);
+    assert.match(told("etcd"), /restore test +every 7d/);
+    assert.match(told("a server's audit log"), /restore test +none: Longhorn's backups cannot be tested/);
+    assert.match(told("the bucket loki"), /3-2-1 +not met: one copy, lost with home/);
+  });
+
   it("is dumped by the programs of the servers' own versions", () => {
     assert.deepEqual([images.postgresql, images.mariadb], [servers.postgresql, servers.mariadb]);
   });

@@ -37,7 +37,7 @@ async function ask(
     case "proxmox":
       return {};
     case "etcd":
-      return { last: { at: find("etcd")?.uploadedAt } };
+      return { last: { at: known.find(({ of }) => of === "etcd")?.uploadedAt }, ...test };
     case "postgres":
       return { last: { at: find(`PostgreSQL ${witness.cluster}`)?.at }, ...test };
     case "longhorn": {

@@ -3,6 +3,8 @@ import { table } from "../terminal/layout.ts";
 import type { Style } from "../terminal/style.ts";
 import type { KeyInState } from "./keys.ts";
 import type { Observed, Runs } from "./observed.ts";
+import type { Witness } from "./stored.ts";
+import { describeSurvival } from "./survival.ts";
 
 const ageOf = (at: string, now: Date): number => (now.getTime() - Date.parse(at)) / 1000;
 
@@ -28,15 +30,23 @@ export function problemsOf(
   ];
 }
 
-function survival({ copies, offSite }: Pick<Observed, "copies" | "offSite">): string {
-  if (offSite === undefined) return `${copies} copies; the stack files do not say whether one is off site`;
-  if (!offSite) return `not met: ${copies} copies, all lost with the site`;
-  return `${copies >= 3 ? "met" : "one copy short"}: ${copies} copies, survives the loss of the site`;
-}
+/** How to get a restore test, or why there is none. */
+const withoutTest: Readonly<Record<Witness["kind"], string>> = {
+  job: "add `test: {}` to the service's `backup` or `snapshots`",
+  postgres: "add `test: {}` to the cluster's `backup`",
+  etcd: "add the service `etcd-restore-test`",
+  longhorn: "Longhorn's backups cannot be tested on a schedule; restore one by hand, or use `backup.restic`",
+  proxmox: "no VM is restored on a schedule; a Backup Server's own verification is reported",
+};
+const untested = ({ witness }: Observed): string => (witness === undefined ? "" : `: ${withoutTest[witness.kind]}`);
 
 function factsOf(one: Observed, now: Date): readonly (readonly string[])[] {
   const { backup, last, test, rpoSeconds = 0 } = one;
-  if ("none" in backup) return [["no backup", backup.none]];
+  if ("none" in backup)
+    return [
+      ["no backup", backup.none],
+      ["3-2-1", describeSurvival(one)],
+    ];
   const ago = (runs: Runs | undefined): string => {
     if (runs === undefined) return "not known";
     return runs.at === undefined ? "never" : `${formatSeconds(ageOf(runs.at, now))} ago`;
@@ -51,9 +61,11 @@ function factsOf(one: Observed, now: Date): readonly (readonly string[])[] {
     ["last good", `${ago(last)} (RPO ${formatSeconds(rpoSeconds)})${size}`],
     [
       "restore test",
-      backup.restoredEvery === undefined ? "none" : `every ${backup.restoredEvery}; last passed: ${ago(test)}`,
+      backup.restoredEvery === undefined
+        ? `none${untested(one)}`
+        : `every ${backup.restoredEvery}; last passed: ${ago(test)}`,
     ],
-    ["3-2-1", survival(one)],
+    ["3-2-1", describeSurvival(one)],
   ];
 }
 

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { FakeProxmox } from "../../../tests/kits/proxmox/server.ts";
 import { connectedTo, rackPlan } from "../../../tests/kits/proxmox/site.ts";
-import { problemsOf } from "./report.ts";
+import { plain } from "../terminal/style.ts";
+import { describeBackups, problemsOf } from "./report.ts";
 import { backupsOfVm, storedInVms } from "./vms.ts";
 
 describe("backups of VMs", () => {
@@ -29,6 +30,12 @@ describe("backups of VMs", () => {
       ["03:00", "sun,wed 03:00", "sat 03:00"].map(gapOf),
       [30, 102, 174].map((hours) => hours * 3600),
     );
+  });
+
+  it("outlive the site where their storage stands elsewhere", () => {
+    const at = (place: string) => storedInVms(rackPlan({ "storage: pbs,": `storage: pbs, standsAt: ${place},` }))[0];
+    assert.deepEqual([stored.offSite, at(plan.site)?.offSite, at("my parents")?.offSite], [undefined, false, true]);
+    assert.match(describeBackups([at("my parents") ?? stored], now, plain), /2 copies \(\S+, my parents\), survives/);
   });
 
   it("count if they are finished, undamaged and of that VM, even when it is gone", async () => {

@@ -4,6 +4,7 @@ import { guestOf, listGuests, type Connected } from "@isthmus/proxmox/client";
 import { z } from "zod";
 import type { Runs } from "./observed.ts";
 import type { Stored } from "./stored.ts";
+import { survivalOf } from "./survival.ts";
 
 const week = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 
@@ -22,22 +23,24 @@ function byJob({ id, storage, schedule, pruneBackups }: NonNullable<VmsPlan["bac
   return {
     backup: { by: `Proxmox' job ${id}`, to: `the storage ${storage}`, every, keeps },
     rpoSeconds: (days * 24 + 6) * 3600,
-    copies: 2,
-    offSite: undefined,
     witness: { kind: "proxmox", vm, storage } as const,
   };
 }
 
-const without = { backup: { none: "proxmox.backup is not set: a VM is built again" }, copies: 1, offSite: false };
+const without = { backup: { none: "proxmox.backup is not set: a VM is built again" } };
 
 /** The disks of a site's VMs. */
-export const storedInVms = (plan: VmsPlan | undefined): readonly Stored[] =>
-  (plan?.vms ?? []).map(({ name }) => ({
+export function storedInVms(plan: VmsPlan | undefined): readonly Stored[] {
+  if (plan === undefined) return [];
+  const { site, backup, backupAt } = plan;
+  return plan.vms.map(({ name }) => ({
     service: "proxmox",
     namespace: "",
     what: `the VM ${name}`,
-    ...(plan?.backup === undefined ? without : byJob(plan.backup, name)),
+    ...(backup === undefined ? without : byJob(backup, name)),
+    ...survivalOf(backup === undefined ? [site] : [site, backupAt], { name: site }),
   }));
+}
 
 /** https://github.com/proxmox/pve-storage/blob/0c56bad/src/PVE/API2/Storage/Content.pm */
 const listed = z.object({

@@ -8,11 +8,17 @@ import type { DataAtRisk } from "../model/verdict.ts";
 type Loss = Pick<Outlook, "damage" | "affected">;
 
 /** Which data of a service a failure may cost, in the worst case. */
-export function dataAtRisk({ workloads }: IndexedService, loss: Loss): DataAtRisk[] {
+export function dataAtRisk({ service, workloads }: IndexedService, loss: Loss): DataAtRisk[] {
   const risks = workloads.flatMap((workload) =>
     storesOf(workload.workload).flatMap((store) => riskOf(workload, store, loss) ?? []),
   );
-  return [...new Map(risks.map((risk) => [risk.text, risk])).values()];
+  const outside = (service.keptOutside ?? [])
+    .filter(({ at }) => loss.damage.takesSite(at))
+    .map(({ what, at }): DataAtRisk => {
+      const text = `${what}: all of it if the site's disks are gone for good (its store stands at ${at}, and no backup is known)`;
+      return { data: what, newest: "all", text };
+    });
+  return [...new Map([...risks, ...outside].map((risk) => [risk.text, risk])).values()];
 }
 
 function riskOf(indexed: IndexedWorkload, store: Store, loss: Loss): DataAtRisk | undefined {

@@ -54,6 +54,7 @@ function touchedBy(
 ): readonly IndexedService[] {
   const loses = ({ service, workloads }: IndexedService): boolean =>
     (service.site !== undefined && damage.takesSite(service.site)) ||
+    (service.keptOutside ?? []).some(({ at }) => damage.takesSite(at)) ||
     workloads.some(({ groups }) => groups.some(({ id }) => (affected[id]?.lost.most ?? 0) > 0));
   const touched = new Set(services.filter((service) => loses(service) || (damage.isolates && reachesOut(service))));
   for (const one of touched) for (const user of one.users) touched.add(user);

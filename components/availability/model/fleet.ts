@@ -39,9 +39,18 @@ export interface PlacedService {
   readonly imagesFrom?: readonly ImageSource[] | undefined;
   /** Default: none. */
   readonly errands?: readonly Errand[] | undefined;
+  /** Default: nothing. */
+  readonly keptOutside?: readonly KeptOutside[] | undefined;
   /** StorageClasses that it makes. Default: none. */
   readonly storageClasses?: readonly StorageClassFacts[] | undefined;
   readonly from: SourcePath;
+}
+
+/** Data in a store that others run, of which no second copy is known. */
+export interface KeptOutside {
+  readonly what: string;
+  /** A site, or a place outside of all, which no failure takes. */
+  readonly at: string;
 }
 
 /** A service that has images of another one. */

@@ -1,4 +1,4 @@
-import { isSchedule, longestPause } from "@isthmus/core";
+import { isSchedule, longestPause, storePlace } from "@isthmus/core";
 import { z } from "zod";
 import { certificates } from "./certificates.ts";
 
@@ -75,12 +75,7 @@ export const snapshots = z
           .describe(
             "Certificate of the object store's CA, in PEM form. A change restarts the servers one by one. Default: those of the servers.",
           ),
-        atThisSite: z
-          .boolean()
-          .default(false)
-          .describe(
-            "Whether it stands at this site, such as a NAS: what the site loses for good is lost there, too. Default: false.",
-          ),
+        ...storePlace,
         folder: z
           .string()
           .regex(/^[\w.-]+(\/[\w.-]+)*$/, "a folder such as site-a or clusters/site-a")

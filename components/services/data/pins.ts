@@ -45,6 +45,9 @@ export const images = {
   valkey: "docker.io/valkey/valkey:9.1.4",
   // renovate: datasource=docker depName=docker.io/oliver006/redis_exporter
   redisExporter: "docker.io/oliver006/redis_exporter:v1.97.0",
+  // Its etcdutl restores snapshots of k3s.
+  // renovate: datasource=docker depName=quay.io/coreos/etcd
+  etcd: "quay.io/coreos/etcd:v3.6.10",
   // renovate: datasource=docker depName=docker.io/rclone/rclone
   rclone: "docker.io/rclone/rclone:1.71.2",
 } as const;

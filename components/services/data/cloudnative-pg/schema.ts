@@ -1,7 +1,7 @@
 import { z } from "zod";
 import {
   below,
-  cronSchedule,
+  restoreTestShape,
   quote,
   refuseNfs,
   shapes,
@@ -29,12 +29,7 @@ const backup = withMovedKeys(
       keep: shapes.days
         .default("30d")
         .describe("How far back it can be restored, to any second, in days. Default: 30d."),
-      test: z
-        .strictObject({
-          schedule: cronSchedule
-            .default("0 10 * * 0")
-            .describe('When it runs, in cron syntax and UTC. Default: "0 10 * * 0".'),
-        })
+      test: restoreTestShape
         .optional()
         .describe(
           "Restores the archive into scratch space on a schedule, and verifies it. It takes up to `size` of a node's system disk. Default: no test.",

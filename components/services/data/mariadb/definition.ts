@@ -1,7 +1,9 @@
 import {
   below,
+  checkRestoreTest,
   defineService,
   refuseNfs,
+  restoreTestAlerts,
   servingCertificate,
   together,
   type Footprint,
@@ -13,7 +15,8 @@ import { checkDatabases, grantDatabase, ownersPasswords, ownersSecret } from "./
 import { dumpObjects, dumpPods, dumpsAccount, dumpsBackup } from "./dumps.ts";
 import { mariadbNames, serverOf } from "./names.ts";
 import { exporter, keeper, labelsOf, serverObjects } from "./pods.ts";
-import { schema, type Args, type Context } from "./schema.ts";
+import { restoreTest, restoreTestPods } from "./restore-test.ts";
+import { schema, testOf, type Args, type Context } from "./schema.ts";
 
 /**
  * One server with a database for each claim. Nobody administers it from outside of its pod. Facts: https://mariadb.com/docs/server
@@ -28,6 +31,7 @@ export const mariadb = defineService<Args>({
   provides: ["mysql"],
   check: (context) => [
     ...checkDatabases(context),
+    ...checkRestoreTest(context, { test: testOf(context.args), at: below(context.from, "backup", "test") }),
     ...refuseNfs(context.needs, [
       {
         of: `the data of ${context.instance}`,
@@ -47,10 +51,13 @@ export const mariadb = defineService<Args>({
   footprint: (context): Footprint => ({
     workloads: [server(context)],
     podSecurity: "restricted",
-    hooks: dumpPods(context),
+    hooks: [...dumpPods(context), ...restoreTestPods(context)],
   }),
   dashboard,
-  alerts: () => alerts,
+  alerts: ({ instance, namespace, args }) => {
+    const [test, job] = [testOf(args), { instance, namespace, name: mariadbNames(instance).test }];
+    return [...alerts, ...(test === undefined ? [] : restoreTestAlerts(job, { of: instance, ...test }))];
+  },
   charts: () => [],
   objects: (context) => [
     servingCertificate(context, {
@@ -62,6 +69,7 @@ export const mariadb = defineService<Args>({
     ownersSecret(context),
     ...serverObjects(context),
     ...dumpObjects(context),
+    ...restoreTest(context),
   ],
   afterwards: ({ instance, namespace }) => [
     `kubectl -n ${namespace} exec -it ${mariadbNames(instance).full}-0 -c mariadb -- mariadb   # whenever you want to administer it: there is no other way, and no password`,

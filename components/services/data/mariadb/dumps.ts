@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import {
   fullName,
+  gapOf,
   generated,
   opaqueSecret,
   storeSecret,
@@ -15,7 +16,7 @@ import {
 import { images } from "../pins.ts";
 import { mariadbNames, serverOf } from "./names.ts";
 import { podSecurity } from "./security.ts";
-import type { Context } from "./schema.ts";
+import { testOf, type Context } from "./schema.ts";
 
 const script = (name: string): string => readFileSync(new URL(`scripts/${name}.sh`, import.meta.url), "utf8");
 
@@ -37,7 +38,9 @@ export function dumpsBackup(context: Pick<Context, "args" | "needs">): Backup {
   const dumps = dumpsOf(context);
   if (dumps === undefined) return { none: "the site has no backup store", lacking: true };
   const { store, keep } = dumps;
-  return { by: "dumps of each database", to: store.place, at: store.at, every: "1d", keeps: keep };
+  const test = testOf(context.args);
+  const tested = test && { restoredEvery: gapOf(test.schedule) };
+  return { by: "dumps of each database", to: store.place, at: store.at, every: "1d", keeps: keep, ...tested };
 }
 
 /** The Secret with the password of who dumps, which is also its name among what is generated. */

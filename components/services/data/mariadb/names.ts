@@ -10,6 +10,7 @@ export function mariadbNames(instance: string) {
     owners: `${full}-owners`,
     dumps: `${full}-dumps`,
     store: `${full}-dump-store`,
+    test: `${full}-restore-test`,
     restore: `${full}-restore`,
   } as const;
 }

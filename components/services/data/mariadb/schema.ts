@@ -1,10 +1,15 @@
-import { shapes, type ServiceContext } from "@isthmus/core";
+import { restoreTestShape, shapes, type ServiceContext } from "@isthmus/core";
 import { z } from "zod";
 
 const backup = z.union([
   z.strictObject({
     at: shapes.timeOfDay.default("02:00").describe("When every database is dumped each day, in UTC. Default: 02:00."),
     keep: shapes.days.default("30d").describe("For how long each dump is kept, in days. Default: 30d."),
+    test: restoreTestShape
+      .optional()
+      .describe(
+        "Restores the newest dump of each claimed database into scratch space on a schedule, and compares every row. It takes up to three times `size` of a node's system disk. Default: no test.",
+      ),
   }),
   z.strictObject({
     none: z.string().min(1).describe("Why nothing backs the databases up, for reports. Excludes at and keep."),
@@ -30,4 +35,7 @@ export const schema = z.strictObject({
 });
 
 export type Args = z.infer<typeof schema>;
+/** The restore test that it asks for. */
+export const testOf = ({ backup }: Args) => ("none" in backup ? undefined : backup.test);
+
 export type Context = ServiceContext<Args>;

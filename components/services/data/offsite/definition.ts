@@ -7,6 +7,8 @@ import {
   quote,
   secret,
   shapes,
+  siteOfStore,
+  storePlace,
   type BackupStoreOffer,
   type Finding,
   type ServiceContext,
@@ -50,12 +52,7 @@ const outside = z.strictObject({
     .describe(
       "What people call the place, for reports, such as Backblaze B2, or TrueNAS in the cellar. Default: the endpoint's host.",
     ),
-  atThisSite: z
-    .boolean()
-    .default(false)
-    .describe(
-      "Whether it stands at this site, such as a NAS: what the site loses for good is lost there, too. Default: false.",
-    ),
+  ...storePlace,
 });
 
 const schema = z.union([atPeer, outside]);
@@ -119,7 +116,7 @@ function storeOf({ args, site }: Context): BackupStoreOffer {
     accessKey: secret(args.accessKey),
     secretKey: secret(args.secretKey),
     ca: args.ca,
-    ...(args.atThisSite ? { at: site.name } : {}),
+    ...siteOfStore(args, site.name),
     place: args.place ?? new URL(args.endpoint).hostname,
   };
 }

@@ -1,5 +1,6 @@
 import {
   below,
+  checkRestoreTest,
   defineService,
   entryAddresses,
   entryClaim,
@@ -20,6 +21,7 @@ import { pkiSteps } from "./pki.ts";
 import { vaultSchema, type VaultArgs } from "./schema.ts";
 import { keeper } from "./keeper.ts";
 import { vaultRelease } from "./release.ts";
+import { alertsOfRestoreTest, restoreTest, restoreTestPods } from "./restore-test.ts";
 import { loginAccounts, loginStep, vaultSetUp } from "./set-up.ts";
 import { snapshotBackup, snapshotObjects, snapshotPods } from "./snapshots.ts";
 import { signOnClaims, signOnSecret, signOnSteps, signOnUses } from "./sign-on.ts";
@@ -58,7 +60,10 @@ export const vault = defineService<VaultArgs>({
     ...signOnClaims({ instance, args, from }),
   ],
   provides: ["secrets"],
-  check: checkVoters,
+  check: (context) => [
+    ...checkVoters(context),
+    ...checkRestoreTest(context, { test: context.args.snapshots.test, at: below(context.from, "snapshots", "test") }),
+  ],
   offers: ({ args, needs }) => ({ secrets: { address: addressOf(args), ca: needs.get("certificates").ca } }),
   grants: ({ args, needs }) => ({
     secrets: ({ id, ask: { path } }) => ({
@@ -79,7 +84,7 @@ export const vault = defineService<VaultArgs>({
       },
     ],
   }),
-  alerts: () => [...alerts, ...metricAlerts],
+  alerts: (instance) => [...alerts, ...metricAlerts, ...alertsOfRestoreTest(instance)],
   dashboard,
   scrape,
   chartNotes,
@@ -89,6 +94,7 @@ export const vault = defineService<VaultArgs>({
     ...loginAccounts(context),
     ...signOnSecret(context),
     ...snapshotObjects(context),
+    ...restoreTest(context),
   ],
   exports: ({ args, needs }) => ({ secretStore: { address: addressOf(args), ca: needs.get("certificates").ca } }),
   setUp: vaultSetUp,
@@ -103,6 +109,7 @@ function footprint(context: Context): Footprint {
     hooks: [
       { name: `${vaultNames(context).full}-server-test`, controller: "Pod", requests: { memory: "0Mi", cpu: "0" } },
       ...snapshotPods(context),
+      ...restoreTestPods(context),
     ],
   };
 }

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { entryShape, movedToReach, shapes, withMovedKeys } from "@isthmus/core";
+import { entryShape, movedToReach, restoreTestShape, shapes, withMovedKeys } from "@isthmus/core";
 
 const fields = z.strictObject({
   product: z
@@ -38,6 +38,11 @@ const fields = z.strictObject({
         .default("6h")
         .describe("How often a snapshot is taken: what is written after it may be lost with the site. Default: 6h."),
       keep: z.int().min(1).max(3650).default(30).describe("Days for which snapshots are kept. Default: 30."),
+      test: restoreTestShape
+        .optional()
+        .describe(
+          "Restores the newest snapshot into a temporary server on a schedule, and opens it. That job gets the unseal key. Default: no test.",
+        ),
     })
     .prefault({})
     .describe(
@@ -76,6 +81,12 @@ const setUpByProgram = fields.superRefine((args, context) => {
         path: [key],
         message: "nothing (remove it): with unseal: person, you set that up by hand",
       });
+  if (args.unseal === "person" && args.snapshots.test !== undefined)
+    context.addIssue({
+      code: "custom",
+      path: ["snapshots", "test"],
+      message: "nothing (remove it): with unseal: person, no snapshots are taken",
+    });
 });
 
 export const vaultSchema = withMovedKeys(setUpByProgram, movedToReach);

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import {
+  gapOf,
   storeSecret,
   uploadAmounts,
   uploadJob,
@@ -19,20 +20,23 @@ import { images } from "../pins.ts";
 
 type Context = ServiceContext<VaultArgs>;
 
-const job = "snapshots";
-const credentials = "snapshot-store";
+export const snapshotNames = { job: "snapshots", credentials: "snapshot-store" } as const;
+const { job, credentials } = snapshotNames;
 const script = (name: string): string => readFileSync(new URL(`scripts/${name}.sh`, import.meta.url), "utf8");
 
 /** Where snapshots go: only a Vault that the program sets up lets the job take them. */
-function snapshotStore({ args, needs }: Pick<Context, "args" | "needs">): BackupStoreOffer | undefined {
+export function snapshotStore({ args, needs }: Pick<Context, "args" | "needs">): BackupStoreOffer | undefined {
   return args.unseal === "cluster" ? needs.find("backupStore") : undefined;
 }
 
 /** What backs up Vault's data, beside copies of its volumes. */
 export function snapshotBackup(context: Pick<Context, "args" | "needs">): Backup | undefined {
   const store = snapshotStore(context);
-  const { every, keep } = context.args.snapshots;
-  return store && { by: "snapshots by Vault itself", to: store.place, at: store.at, every, keeps: `${keep}d` };
+  const { every, keep, test } = context.args.snapshots;
+  const tested = test && { restoredEvery: gapOf(test.schedule) };
+  return (
+    store && { by: "snapshots by Vault itself", to: store.place, at: store.at, every, keeps: `${keep}d`, ...tested }
+  );
 }
 
 /** The job may take a snapshot, and nothing else. https://developer.hashicorp.com/vault/api-docs/system/storage/raft */
