@@ -21,6 +21,7 @@ const objectsOf = (options?: ContextOptions) =>
 describe("mariadb", () => {
   itFits(mariadb, {
     "one database": () => contextWith(),
+    "with a restore test": () => contextWith({ args: { backup: { test: {} } } }),
     "nothing claimed, nothing dumped": () =>
       contextOf(mariadb, { args: { backup: { none: "a test" }, memory: "2Gi", cpu: "1" } }),
   });

@@ -20,6 +20,7 @@ const server = (context = contextWith()) => vault.footprint(context).workloads[0
 describe("vault", () => {
   itFits(vault, {
     "three voters": () => contextWith(),
+    "with a restore test": () => contextWith({ snapshots: { test: {} } }),
     "an address of its own": () => contextWith({ reach: { pool: "private", address: "10.0.20.211" } }),
     "with a login and an authority": () => contextWith({ login: { admins: ["admins"] }, pki: { domains: ["a.lan"] } }),
     OpenBao: () => contextWith({ product: "openbao" }),
