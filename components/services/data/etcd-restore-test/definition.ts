@@ -11,6 +11,7 @@ import {
   secret,
   shapes,
   storeSecret,
+  wholeNamespace,
   type Finding,
   type ObjectPlan,
   type RestoreTest,
@@ -50,6 +51,7 @@ export const etcdRestoreTest = defineService<Args>({
   }),
   alerts: ({ namespace, args: { schedule } }) =>
     restoreTestAlerts({ instance: "kubernetes", namespace, name }, { of: "etcd", schedule }),
+  watched: wholeNamespace,
   charts: () => [],
   objects,
 });
