@@ -242,7 +242,7 @@ describe("alerts of the platform, in the real evaluator", () => {
     const all =
       name === "kube-vip"
         ? kubeVipAlerts
-        : service!.alerts!({ instance: name, namespace: name, args: { clusters: {} } });
+        : service!.alerts!({ instance: name, namespace: name, args: { clusters: {}, snapshots: {} } });
     for (const [alert, { series, labels, quiet, fires }] of Object.entries(ofService)) {
       it(`${name}: ${alert} is silent after ${quiet}, and fires once after ${fires}`, () => {
         alertsFire({ rules: all.filter((rule) => rule.alert === alert) }, series, [

@@ -113,6 +113,7 @@ services:
         backup: { none: can be computed again }
       main-of-b:
         follows: { site: site-b, cluster: main, accessKey: readerId, secretKey: readerSecret, promoted: without-token }
+  etcd-restore-test: { accessKey: snapshotReaderId, secretKey: snapshotReaderSecret }
   longhorn:
     dataPath: /srv/longhorn
     tolerations: [{ key: storage, value: "only", effect: NoSchedule }]
