@@ -40,6 +40,7 @@ import { checkRollouts } from "./rules/rollouts.ts";
 import { checkSharedNames } from "./rules/shared-names.ts";
 import { checkStartCircles } from "./rules/start-circles.ts";
 import { checkStateName } from "./rules/state-name.ts";
+import { checkStorePlaces } from "./rules/store-places.ts";
 import { checkWitness } from "./rules/witness.ts";
 import { withController } from "./overlay-controller.ts";
 import { neededSecrets } from "./secrets.ts";
@@ -93,6 +94,7 @@ export function planFleet(model: Model): FleetPlan {
   const findings = [
     ...checkState(model),
     ...checkStateName(model, sites),
+    ...checkStorePlaces(sites),
     ...checkNetworks(model),
     ...checkClusterNetworks(model),
     ...checkOverlay(model),
@@ -153,7 +155,7 @@ function planSite(
     chartMirror: model.fleet.chartMirror,
   });
   const firewall = planFirewall({ ...model, site: stated.site, services: services.plan });
-  const machines = planSiteMachines(stated.site, facts.domain, { services: services.plan, firewall });
+  const machines = planSiteMachines(stated.site, facts.domain, { services: services.plan, firewall, preparation });
   const witness = witnessOf(stated.site, model);
   const plan: SitePlan = {
     site: statementOf(stated.site),

@@ -8,6 +8,7 @@ import type { KeptLines } from "./kept-lines.ts";
 import { knownValues } from "./known-values.ts";
 import { outputsOf, type SiteOutputs } from "./outputs.ts";
 import type { Peer } from "./peers.ts";
+import { warnOfForeignSeals } from "./sealed-secrets.ts";
 import { buildCluster } from "./stages/cluster.ts";
 import { buildFirewall } from "./stages/firewall.ts";
 import { buildMachines } from "./stages/machines.ts";
@@ -28,6 +29,8 @@ export interface SiteInputs {
   readonly before?: ClusterUpkeep | undefined;
   /** How that run found its machines on the overlay. */
   readonly membersBefore?: OverlayMembers | undefined;
+  /** VMs that an earlier run left behind, with the ids to import them by. Default: none. */
+  readonly imports?: Readonly<Record<string, string>> | undefined;
   /** Keys that services had in former runs. Default: none. */
   readonly keysBefore?: KeptLines | undefined;
   /** Archives that databases had in former runs. Default: none. */
@@ -43,18 +46,20 @@ export function buildSite({
   apiAt,
   before,
   membersBefore,
+  imports,
   keysBefore = {},
   archivesBefore = {},
 }: SiteInputs): SiteOutputs {
   const { name: site } = plan.facts;
   const parent = new Site(site, siteArgs(plan));
-  const machines = buildMachines(plan, { secret, parent });
+  const machines = buildMachines(plan, { secret, parent, imports });
   const prepared = buildPreparation(plan, { secret, parent, machines });
   const joined = buildOverlay(plan, { secret, parent, machines, prepared, before: membersBefore, peers });
   const after = buildFirewall(plan, { secret, parent, machines, prepared, joined: joined?.members });
   const { cluster, kubeconfig, provider } = buildCluster(plan, { secret, parent, machines, after, apiAt, before });
   buildWitness(plan, { secret, parent, after: [cluster.complete] });
   const known = knownValues(plan, { secret, parent, peers });
+  warnOfForeignSeals(plan, known.values);
   const { keys, made } = buildServices({ site, services: plan.services, ...known, provider, cluster, parent, mirror });
   return outputsOf(plan, {
     ...known,

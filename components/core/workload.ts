@@ -2,6 +2,7 @@ import type { Bytes, Cpu, Duration } from "./quantity.ts";
 import type { Backup } from "./backup.ts";
 import type { CapabilityName } from "./capabilities/index.ts";
 import { allArchitectures, type Architecture, type Node, type Taint } from "./node.ts";
+import type { Priority } from "./priority.ts";
 import type { SourcePath } from "./source-path.ts";
 import type { SiteTopology } from "./topology.ts";
 
@@ -138,6 +139,8 @@ export interface Workload {
   readonly selector: Readonly<Record<string, string>>;
   /** Of each member, all its containers together. */
   readonly requests: { readonly memory: Bytes; readonly cpu: Cpu };
+  /** Of one on every node that asks for a share of its node's cores: `requests.cpu` is then what it asks of the largest. */
+  readonly percentOfCores?: number | undefined;
   readonly limits: { readonly memory: Bytes };
   /** Keys of the stack files that members and requests come from, also where they have their default. Default: none, both are fixed. */
   readonly sizedBy?: readonly SourcePath[] | undefined;
@@ -148,6 +151,8 @@ export interface Workload {
   readonly writes: Condition;
   readonly restarts: Restart;
   readonly runsOn: RunsOn;
+  /** The plan fills it in, from the service and the stack file. Default: normal. */
+  readonly priority?: Priority | undefined;
   readonly stores?: Store | undefined;
   /** Further volumes of another kind that each member has, such as one for a log. Default: none. */
   readonly storesAlso?: readonly Store[] | undefined;

@@ -24,6 +24,13 @@ export interface SiteVms {
   readonly hasReplicas?: boolean;
   /** By the node's name. Default: none. */
   readonly firewalls?: Readonly<Record<string, readonly VmFirewallRule[]>>;
+  /** By the node's name: what cloud-init writes before it installs packages. Default: nothing. */
+  readonly firstFiles?: Readonly<Record<string, readonly FirstFile[]>>;
+}
+
+export interface FirstFile {
+  readonly path: string;
+  readonly content: string;
 }
 
 /** A rule for incoming traffic, in the terms of Proxmox' firewall. The first that matches decides. */
@@ -123,6 +130,8 @@ export interface VmsPlan {
   /** For a VM the one that is made before it, by their names. */
   readonly lanes: Readonly<Record<string, string>>;
   readonly backup?: BackupJob;
+  /** Where its storage stands: a site, or a place outside of all. Absent: not stated. */
+  readonly backupAt?: string;
   readonly ha?: HaPlan;
   readonly snapshotBeforeUpdate: boolean;
   /** VMs that must not run again from a snapshot or backup, by name, each with the reason. */

@@ -64,6 +64,7 @@ interface Place {
 }
 
 function podsBelow({ value, keys, above }: Place, resource: PolicyResource): readonly Pod[] {
+  if (!holdsContainers(value)) return [];
   if (Array.isArray(value)) {
     return value.flatMap((item, index) =>
       podsBelow({ value: item, keys: [...keys, `[${index}]`], above: {} }, resource),
@@ -77,6 +78,12 @@ function podsBelow({ value, keys, above }: Place, resource: PolicyResource): rea
     podsBelow({ value: item, keys: [...keys, key], above: value }, resource),
   );
 }
+
+const holdsContainers = (value: unknown): boolean =>
+  typeof value === "object" && value !== null && ("containers" in value || Object.values(value).some(holdsContainers));
+
+/** Where a pod's specification has containers. */
+export const containerLists = ["initContainers", "containers", "ephemeralContainers"] as const;
 
 function podOf({ value: spec, keys, above }: Place & { readonly value: Props }, resource: PolicyResource): Pod {
   const what = subject(resource);
@@ -92,7 +99,7 @@ function podOf({ value: spec, keys, above }: Place & { readonly value: Props }, 
     containers,
     resource,
   };
-  for (const list of ["initContainers", "containers", "ephemeralContainers"]) {
+  for (const list of containerLists) {
     recordsAt(spec, list).forEach((container, index) => {
       const part = `container ${textAt(container, "name") ?? index}`;
       const place = `${at}.${list}[${index}]`;

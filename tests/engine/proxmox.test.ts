@@ -79,8 +79,26 @@ describe("a site that uses all of Proxmox", function () {
     assert.deepEqual(sites.fleet.calls({ package: "proxmoxve" }), []);
   });
 
-  it("goes up", async () => {
+  it("goes up after a run that never heard that Proxmox had created a VM, and keeps that VM", async () => {
+    const addAgent = set("nodes.agent-2", undefined);
     must(await rack.up());
+    addAgent();
+    sites.fleet.setFaults([{ id: "lost", name: "agent-2-vm", method: "create", nth: 1, when: "after", do: "fail" }]);
+    assert.notEqual((await rack.up()).exitCode, 0);
+    for (const { key } of things("vm")) {
+      const id = key.at(-1) ?? "";
+      const given = (path: string): string => String(input("vm", id, path));
+      const { config } = proxmox.world.addVm({ vmid: Number(id), name: given("name"), node: given("nodeName") });
+      config["description"] = given("description");
+      config["scsi0"] = `${given("disks.0.datastoreId")}:vm-${id}-disk-0,size=3G`;
+    }
+    const { SSL_CERT_FILE, ISTHMUS_SKIP_DOCTOR } = asking().env;
+    const done = summary(must(await rack.up({ env: { SSL_CERT_FILE, ISTHMUS_SKIP_DOCTOR } })));
+    assert.deepEqual(
+      done.filter((step) => step.startsWith("import")),
+      ["import agent-2-vm"],
+    );
+    assert.deepEqual(sites.fleet.calls({ package: "proxmoxve", method: "delete" }), []);
     assert.deepEqual(counts(), [5, 1, 4, 5, 5, 5]);
     assert.deepEqual(input("vm", "212", "usbs"), [{ mapping: "zigbee" }]);
     assert.deepEqual(input("vm", "212", "hostpcis"), [
@@ -123,6 +141,23 @@ describe("a site that uses all of Proxmox", function () {
     const done = summary(must(await rack.up({ env: { ISTHMUS_REPLACE: "server-2" } })));
     for (const rule of ["server-2-ha-hosts", "rack-servers-apart"])
       assert.ok(done.includes(`replace ${rule}`), done.join());
+    assert.deepEqual(counts(), [5, 1, 4, 5, 5, 5]);
+  });
+
+  it("finishes a rebuild that never heard of the new VM, after `recover`", async () => {
+    const vm = things("vm").find(({ key }) => key.at(-1) === "211") ?? assert.fail();
+    must(await sites.fleet.pulumi(["state", "unprotect", vm.urn, "--yes", "--stack", "rack"]));
+    set("nodes.agent-1.vm.rebuild", "now");
+    const consent = { env: { ISTHMUS_REPLACE: "agent-1" } };
+    sites.fleet.setFaults([{ id: "again", name: "agent-1-vm", method: "create", nth: 1, when: "after", do: "fail" }]);
+    assert.notEqual((await rack.up(consent)).exitCode, 0);
+    const { stdout, stderr } = await sites.tool("recover", ["rack", "--confirm", "rack"]);
+    assert.match(stdout, /agent-1-vm exists, and was added to the state/, stdout + stderr);
+    const done = summary(must(await rack.up(consent)));
+    assert.deepEqual(
+      done.filter((step) => /(replace|create).* agent-1-vm$/.test(step)),
+      [],
+    );
     assert.deepEqual(counts(), [5, 1, 4, 5, 5, 5]);
   });
 

@@ -13,6 +13,8 @@ openbao=2.7.2
 sops=3.12.2
 # renovate: datasource=conda depName=conda-forge/age
 age=1.3.1
+# renovate: datasource=conda depName=conda-forge/kubeseal
+kubeseal=0.27.1
 # renovate: datasource=conda depName=conda-forge/valkey-server
 valkey=9.1.0
 # renovate: datasource=conda depName=conda-forge/coredns
@@ -25,6 +27,8 @@ traefik=3.7.1
 compose=5.5.1
 # renovate: datasource=go depName=tailscale.com
 tailscale=v1.102.5
+# renovate: datasource=go depName=github.com/rancher/wharfie
+wharfie=v0.7.1
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/isthmus-services
 minio_folder=$cache/minio-$minio
@@ -32,19 +36,21 @@ mc_folder=$cache/mc-$mc
 openbao_folder=$cache/openbao-$openbao
 sops_folder=$cache/sops-$sops
 age_folder=$cache/age-$age
+kubeseal_folder=$cache/kubeseal-$kubeseal
 valkey_folder=$cache/valkey-$valkey
 compose_folder=$cache/compose-$compose
 coredns_folder=$cache/coredns-$coredns
 restic_folder=$cache/restic-$restic
 traefik_folder=$cache/traefik-$traefik
 tailscale_folder=$cache/tailscale-$tailscale
+wharfie_folder=$cache/wharfie-$wharfie
 chrony_folder=$cache/chrony
 
 case ${1:-} in
   where)
-    printf '%s %s\n' minio "$minio_folder" mc "$mc_folder" vault "$openbao_folder" \
+    printf '%s %s\n' minio "$minio_folder" mc "$mc_folder" vault "$openbao_folder" kubeseal "$kubeseal_folder" \
       sops "$sops_folder" age-keygen "$age_folder" valkey-server "$valkey_folder" chronyd "$chrony_folder" tailscaled "$tailscale_folder" \
-      coredns "$coredns_folder" restic "$restic_folder" traefik "$traefik_folder" docker-compose "$compose_folder"
+      coredns "$coredns_folder" restic "$restic_folder" traefik "$traefik_folder" docker-compose "$compose_folder" pull-image "$wharfie_folder"
     exit
     ;;
   "") ;;
@@ -55,6 +61,7 @@ case ${1:-} in
 esac
 
 control_server=$(cd "$(dirname "${BASH_SOURCE[0]}")/../kits/overlay/control-server" && pwd)/main.go
+pull_image=$(cd "$(dirname "${BASH_SOURCE[0]}")/../kits/registries" && pwd)/main.go
 mkdir -p "$cache"
 exec 9>"$cache/lock"
 flock 9
@@ -88,6 +95,16 @@ if [ ! -x "$tailscale_folder/bin/tailscaled" ]; then
   mv "$scratch/tailscale" "$tailscale_folder"
 fi
 
+# The library with which k3s reads registries.yaml, likewise in a copy of its module.
+if [ ! -x "$wharfie_folder/bin/pull-image" ]; then
+  go mod download "github.com/rancher/wharfie@$wharfie"
+  cp -r --no-preserve=mode "$(go env GOMODCACHE)/github.com/rancher/wharfie@$wharfie" "$scratch/wharfie-module"
+  install -D -m 644 "$pull_image" "$scratch/wharfie-module/cmd/pull-image/main.go"
+  (cd "$scratch/wharfie-module" && GOFLAGS="-mod=readonly -trimpath" go build -o "$scratch/wharfie/bin/" ./cmd/pull-image)
+  rm -rf "$wharfie_folder"
+  mv "$scratch/wharfie" "$wharfie_folder"
+fi
+
 conda() { # conda PACKAGE=VERSION FOLDER FILE...: without the programs that come along, which would stand before those of the machine
   local package=$1 folder=$2 file
   shift 2
@@ -105,6 +122,7 @@ conda "minio-server=$minio" "$minio_folder" bin/minio
 conda "minio-client=$mc" "$mc_folder" bin/mc
 conda "restic=$restic" "$restic_folder" bin/restic
 conda "go-sops=$sops" "$sops_folder" bin/sops
+conda "kubeseal=$kubeseal" "$kubeseal_folder" bin/kubeseal
 conda "age=$age" "$age_folder" bin/age-keygen
 
 # Debian's package, only unpacked: installing it would replace this machine's time daemon.

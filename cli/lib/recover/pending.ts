@@ -20,12 +20,28 @@ export interface Interrupted {
 
 export function interruptedIn(state: Checkpoint): readonly Interrupted[] {
   const known = new Map(resourcesOf(state).map((resource) => [resource.urn, resource]));
-  return pendingOf(state).map((operation) => {
+  return [...pendingOf(state), ...failedRebuilds(state)].map((operation) => {
     const lookFor = isLookedFor(operation, known.get(operation.resource.urn))
       ? importId(operation.resource)
       : undefined;
     return { operation, ...(lookFor === undefined ? {} : { lookFor }) };
   });
+}
+
+/**
+ * A VM that was deleted, and whose successor's creation failed: Proxmox may have finished it all the same, as after a lost connection.
+ * The successor does not get the old word for `rebuild`, for which the next run would replace it once more.
+ */
+function failedRebuilds(state: Checkpoint): readonly PendingOperation[] {
+  const pending = new Set(pendingOf(state).map(({ resource }) => resource.urn));
+  return resourcesOf(state)
+    .filter((one) => one.type === virtualMachine && one["pendingReplacement"] === true && !pending.has(one.urn))
+    .map((gone) => {
+      const resource = { ...gone };
+      delete resource["pendingReplacement"];
+      delete resource["replacementTrigger"];
+      return { type: "creating", resource };
+    });
 }
 
 /**

@@ -43,6 +43,14 @@ export function requestsOf(workload: IndexedWorkload): Amount {
   return { memory: toMebibytes(requests.memory), cpu: toMillicores(requests.cpu), pods: controller === "host" ? 0 : 1 };
 }
 
+/** What a member asks of one node. */
+export function requestsOn(node: Node, workload: IndexedWorkload): Amount {
+  const { percentOfCores } = workload.workload;
+  const requests = requestsOf(workload);
+  if (percentOfCores === undefined) return requests;
+  return { ...requests, cpu: Math.ceil((toMillicores(node.cpu) * percentOfCores) / 100) };
+}
+
 /** Members that stand on given nodes and nowhere else: one per node, or a process of the host. */
 export const isFixed = (workload: IndexedWorkload): boolean =>
   workload.perNode || workload.workload.controller === "host";
@@ -69,7 +77,7 @@ export function loadsAt(index: FleetIndex, site: string): Load[] {
 export function freeRoom(nodes: readonly Node[], loads: readonly Load[]): Map<Node, Amount> {
   const free = new Map(nodes.map((node) => [node, allocatableOf(node)]));
   for (const { workload, group } of loads.filter((load) => isFixed(load.workload))) {
-    for (const node of group.eligible) take(free, node, requestsOf(workload));
+    for (const node of group.eligible) take(free, node, requestsOn(node, workload));
   }
   return free;
 }
@@ -120,6 +128,58 @@ export function firstFit(free: Map<Node, Amount>, loads: readonly Load[]): Fit[]
   });
 }
 
+/** The same, unless that leaves somebody out and all find room where they are spread, those with the fewest nodes to choose from first. */
+export function fitOf(free: ReadonlyMap<Node, Amount>, loads: readonly Load[]): Fit[] {
+  const packed = firstFit(new Map(free), loads);
+  if (allFit(loads, packed) || leftOut(free, byChoice(free, loads)).length > 0) return packed;
+  return loads.map(({ members }) => ({ members }));
+}
+
+/** Who finds no room although there is enough, if those with the most nodes to choose from come first: nobody moves a pod that runs. */
+export const crowdedOut = (free: ReadonlyMap<Node, Amount>, loads: readonly Load[]): readonly Load[] =>
+  leftOut(free, byChoice(free, loads).toReversed());
+
+function byChoice(free: ReadonlyMap<Node, Amount>, loads: readonly Load[]): readonly Load[] {
+  const choice = ({ workload, group, members }: Load): number => {
+    const request = requestsOf(workload);
+    const open = group.eligible.filter((node) => hasRoom(free.get(node), request));
+    return open.length - (workload.apart === "anywhere" ? 1 : members);
+  };
+  const choices = new Map(loads.map((load) => [load, choice(load)]));
+  return loads.toSorted((a, b) => (choices.get(a) ?? 0) - (choices.get(b) ?? 0));
+}
+
+function leftOut(free: ReadonlyMap<Node, Amount>, loads: readonly Load[]): readonly Load[] {
+  const left = new Map(free);
+  return loads.filter((load) => !spread(left, load));
+}
+
+/**
+ * Gives each member the emptiest node, as the scheduler does, and one that prefers to be left alone last (LeastAllocated and TaintToleration:
+ * https://kubernetes.io/docs/reference/scheduling/config/#scheduling-plugins). Whether all found one.
+ */
+function spread(free: Map<Node, Amount>, { workload, group, members }: Load): boolean {
+  const [request, { apart }] = [requestsOf(workload), workload];
+  const score = (node: Node): number => {
+    const [left, all] = [minus(free.get(node) ?? request, request), allocatableOf(node)];
+    const isAvoided = node.taints.some(({ effect }) => effect === "PreferNoSchedule");
+    return left.memory / all.memory + left.cpu / all.cpu - (isAvoided ? 2 : 0);
+  };
+  let open = group.eligible.map((node) => ({ node, score: score(node) }));
+  for (let member = 0; member < members; member += 1) {
+    open = open.filter(({ node }) => hasRoom(free.get(node), request));
+    if (open.length === 0) return false;
+    const chosen = open.reduce((best, one) => (one.score > best.score ? one : best));
+    take(free, chosen.node, request);
+    chosen.score = score(chosen.node);
+    if (apart !== "anywhere") open = open.filter(({ node }) => domainOf(node, apart) !== domainOf(chosen.node, apart));
+  }
+  return true;
+}
+
+const allFit = (loads: readonly Load[], fits: readonly Fit[]): boolean =>
+  fits.every((fit, place) => fit.members === loads[place]?.members);
+
 /** What is missing on a node, as a person would have to add it: `1.5 GiB of memory and 0.2 cores`. */
 export function missingText({ memory, cpu, pods }: Amount): string {
   const parts = [
@@ -145,8 +205,7 @@ export function largestFirst(loads: readonly Load[]): Load[] {
  */
 export function roomFor(nodes: readonly Node[], loads: readonly Load[]): (load: Load) => Fit {
   const movable = largestFirst(loads.filter((load) => !isFixed(load.workload))).map((load) => placeable(load, nodes));
-  const together = firstFit(freeRoom(nodes, loads), movable);
-  if (together.every((fit, place) => fit.members === movable[place]?.members)) return ({ members }) => ({ members });
+  if (allFit(movable, fitOf(freeRoom(nodes, loads), movable))) return ({ members }) => ({ members });
   return (load) => {
     const others = movable.filter((other) => other.group !== load.group);
     return firstFit(freeRoom(nodes, loads), [...others, placeable(load, nodes)]).at(-1) ?? { members: 0 };

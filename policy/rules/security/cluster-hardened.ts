@@ -1,5 +1,5 @@
 import { below, isUnknown } from "@isthmus/core";
-import { listAt, recordAt, subject } from "../../resource.ts";
+import { clusterType, listAt, recordAt, subject } from "../../resource.ts";
 import { defineRule, fail, unknown, type Outcome } from "../../rule.ts";
 import { sourceOf } from "../../stack-view.ts";
 
@@ -12,7 +12,8 @@ export const clusterHardened = defineRule({
   fix: "Take the key out of `kubernetes.hardening` in the stack file: its defaults are k3s' hardening guide. A namespace that needs more has a label of its own.",
   docs: "https://docs.k3s.io/security/hardening-guide",
   scope: "resource",
-  applies: ({ type }) => type === "isthmus:k3s:Cluster",
+  searches: ["settings.hardening"],
+  applies: ({ type }) => type === clusterType,
   check: (resource, { stack }) => {
     const hardening = recordAt(resource.props, "settings", "hardening");
     const site = sourceOf(resource, stack);

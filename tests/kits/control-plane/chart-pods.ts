@@ -1,5 +1,14 @@
 import { isDeepStrictEqual } from "node:util";
-import { hashOf, podFragment, toMebibytes, toMillicores, type Aspect, type Workload } from "@isthmus/core";
+import {
+  hashOf,
+  podFragment,
+  priorityClassOf,
+  toMebibytes,
+  toMillicores,
+  unique,
+  type Aspect,
+  type Workload,
+} from "@isthmus/core";
 import { factsOf, type BudgetFacts, type ObjectFacts, type ReleaseFacts } from "../../../cli/lib/charts/facts.ts";
 import { readKept } from "../../../cli/lib/charts/kept.ts";
 import { isOf } from "../../../cli/lib/charts/laws/pods-stated.ts";
@@ -7,7 +16,7 @@ import { valuesOfPlan } from "../../../cli/lib/charts/own-objects.ts";
 import type { PodFacts } from "../../../cli/lib/charts/pods.ts";
 import type { SitePlan } from "../../../plan/plans.ts";
 import type { PlacedRelease, ServicePlan } from "../../../plan/service-plans.ts";
-import { renderedObjects } from "./charts.ts";
+import { chartsAreAtHand, isAtHand, renderedObjects } from "./charts.ts";
 
 /** Pods that a release has, and their budgets. */
 export type ChartPods = Pick<ObjectFacts, "pods" | "budgets">;
@@ -18,7 +27,7 @@ export type ChartPods = Pick<ObjectFacts, "pods" | "budgets">;
  */
 export async function chartPodsOf(plan: SitePlan, root: string): Promise<readonly ChartPods[]> {
   const rendered = await renderedObjects(plan);
-  const kept = ["site-a", "site-b"].flatMap((site) => [...readKept(root, site).releases.values()]);
+  const kept = keptIn(root);
   return plan.services.flatMap((service) =>
     service.releases.map((release): ChartPods => {
       const objects = rendered?.get(release.name);
@@ -28,6 +37,20 @@ export async function chartPodsOf(plan: SitePlan, root: string): Promise<readonl
       return same ?? elsewhere(release, service, { plan, kept });
     }),
   );
+}
+
+const keptIn = (root: string): readonly ReleaseFacts[] =>
+  ["site-a", "site-b"].flatMap((site) => [...readKept(root, site).releases.values()]);
+
+/** Charts of a site whose pods cannot be known here. */
+export function unknownCharts({ services }: SitePlan, root: string): readonly string[] {
+  const kept = keptIn(root).map(({ chart }) => chart.name);
+  const names = services.flatMap(({ releases, footprint }) =>
+    releases
+      .map(({ chart }) => chart.name)
+      .filter((name) => !(chartsAreAtHand ? isAtHand(name) : kept.includes(name) || footprint.notStated !== undefined)),
+  );
+  return unique(names);
 }
 
 interface Known {
@@ -79,6 +102,7 @@ function placed(pods: PodFacts, workload: Workload, { release, site }: Place): P
     replicas: said("replicas", pods.replicas),
     affinity: said("affinity", pods.affinity),
     tolerations: said("tolerations", pods.tolerations),
+    priorityClass: priorityClassOf(workload.priority)?.name,
     update: said("rollout", isOfRollout(pods) ? {} : pods.update),
     containers: left.requests === undefined ? asking(pods, workload) : pods.containers,
     claims: pods.claims.map((claim) => ({ ...claim, storageClass: said("storageClass", claim.storageClass) })),

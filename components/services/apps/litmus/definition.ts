@@ -1,4 +1,4 @@
-import { defineService, singlePod, type ReleasePlan, type Workload } from "@isthmus/core";
+import { defineService, singlePod, wholeNamespace, type ReleasePlan, type Workload } from "@isthmus/core";
 import { charts } from "../pins.ts";
 import { privileges } from "./accounts.ts";
 import { check } from "./checks.ts";
@@ -9,6 +9,7 @@ import { changesNetwork, schema, type Args, type Context } from "./schema.ts";
 export const litmus = defineService<Args>({
   name: "litmus",
   summary: "Litmus breaks a pod, a node or the way to another site when you ask, so that you see what survives.",
+  priority: "low",
   schema,
   requires: () => [],
   provides: [],
@@ -19,6 +20,7 @@ export const litmus = defineService<Args>({
     podSecurity: Object.values(context.args.experiments).some(changesNetwork) ? "privileged" : "baseline",
   }),
   privileges,
+  watched: wholeNamespace,
   charts: (context) => [release(context)],
   objects: experimentObjects,
   afterwards: ({ namespace, args }) => [
@@ -56,6 +58,7 @@ const release = ({ instance, namespace }: Context): ReleasePlan => ({
       limits: "resources.limits",
       affinity: "affinity",
       tolerations: "tolerations",
+      priority: "priorityClassName",
     },
   },
 });

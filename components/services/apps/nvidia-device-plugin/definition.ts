@@ -2,6 +2,7 @@ import {
   defineService,
   gpuLabel,
   taintsOf,
+  wholeNamespace,
   type HostAccess,
   type ReleasePlan,
   type ServiceContext,
@@ -27,6 +28,7 @@ const folders: readonly HostAccess[] = [
 export const nvidiaDevicePlugin = defineService<Args>({
   name: "nvidia-device-plugin",
   summary: `NVIDIA's device plugin gives graphics processors to pods, on nodes with the label ${gpuLabel}.`,
+  priority: "system",
   schema,
   requires: () => [],
   provides: ["gpus"],
@@ -41,6 +43,7 @@ export const nvidiaDevicePlugin = defineService<Args>({
     ],
   }),
   chartNotes,
+  watched: wholeNamespace,
   charts: (context) => [release(context)],
   objects: () => [],
 });

@@ -24,6 +24,7 @@ const vxlanPort = 4789;
 export const calico = defineService<z.infer<typeof schema>>({
   name: "calico",
   summary: "Calico gives pods their addresses and enforces network policies, in place of flannel.",
+  priority: "system",
   schema,
   installedByK3s: { namespace: "tigera-operator" },
   requires: () => [],
@@ -44,6 +45,7 @@ export const calico = defineService<z.infer<typeof schema>>({
   footprint: ({ site }) => footprint(site),
   privileges: ({ namespace }) => privileges(namespace),
   chartNotes,
+  watched: () => ({ namespace: "calico-system" }),
   charts: ({ namespace, site, args }) => releases({ namespace, podCidr: site.kubernetes.podCidr, mtu: args.mtu }),
   objects: () => [],
 });

@@ -23,6 +23,7 @@ const tolerations: readonly Taint[] = [
 export const coredns = defineService({
   name: "coredns",
   summary: "CoreDNS tells pods what names lead to. k3s brings it; it runs on two nodes where there are two.",
+  priority: "system",
   schema: z.strictObject({}),
   broughtByK3s: { disabledBy: "coredns" },
   requires: () => [],
@@ -32,6 +33,7 @@ export const coredns = defineService({
   }),
   grants: () => ({ dns: () => ({}) }),
   footprint: (context) => ({ workloads: [servers(context)], podSecurity: "privileged", looksNamesUp: false }),
+  watched: () => ({ namespace: "kube-system", names: "coredns" }),
   charts: () => [],
   objects: (context) => (membersOf(context) > 1 ? [atLeastTwo(context)] : []),
 });

@@ -1,4 +1,4 @@
-import { defineService } from "@isthmus/core";
+import { defineService, wholeNamespace } from "@isthmus/core";
 import { alerts } from "./alerts.ts";
 import { anchorKeys, authorities } from "./anchors.ts";
 import { chartNotes } from "./chart-notes.ts";
@@ -14,6 +14,7 @@ import { hostAccess, workloads } from "./workloads.ts";
 export const linkerd = defineService<Args>({
   name: "linkerd",
   summary: "Linkerd encrypts what pods of the mesh say to one another, and each knows who the other one is.",
+  priority: "critical",
   schema,
   requires: () => ["certificates"],
   provides: ["mesh"],
@@ -33,6 +34,7 @@ export const linkerd = defineService<Args>({
   }),
   alerts: () => alerts,
   chartNotes,
+  watched: wholeNamespace,
   charts: linkerdReleases,
   objects: (context) => [...authorities(context), ...webhookCertificates(context)],
 });

@@ -7,6 +7,7 @@ import {
   type ClaimContext,
   type Footprint,
   type Generated,
+  wholeNamespace,
 } from "@isthmus/core";
 import { federationExports, federationPort } from "./federation.ts";
 import {
@@ -31,6 +32,7 @@ import { askerKey, exchangeClaim, exchangeExports } from "./history/exchange.ts"
 export const monitoring = defineService<MonitoringArgs>({
   name: "monitoring",
   summary: "Prometheus measures the site, Alertmanager tells a person, Grafana shows it; sites watch one another.",
+  priority: "high",
   schema: monitoringSchema,
   requires: ({ federation, history, alerts }) => [
     "volumes",
@@ -52,6 +54,7 @@ export const monitoring = defineService<MonitoringArgs>({
   generates,
   alerts: ({ args }) => (args.history === undefined ? [] : historyAlerts),
   chartNotes,
+  watched: wholeNamespace,
   charts: (context) => [crdsRelease(context), stackRelease(context)],
   objects: monitoringObjects,
   exports: (context) => ({ ...federationExports(context), ...exchangeExports(context) }),

@@ -1,5 +1,6 @@
 import {
   below,
+  checkRestoreTest,
   defineService,
   entryAddresses,
   entryClaim,
@@ -13,13 +14,14 @@ import {
   type Workload,
 } from "@isthmus/core";
 import { auditSteps } from "./audit.ts";
+import { dashboard, metricAlerts, metricsPort, scrape, serverLabels } from "./metrics.ts";
 import { addressOf, vaultMembers, vaultNames } from "./names.ts";
 import { pathSteps } from "./paths.ts";
 import { pkiSteps } from "./pki.ts";
-import { products } from "./product.ts";
 import { vaultSchema, type VaultArgs } from "./schema.ts";
 import { keeper } from "./keeper.ts";
 import { vaultRelease } from "./release.ts";
+import { alertsOfRestoreTest, restoreTest, restoreTestPods } from "./restore-test.ts";
 import { loginAccounts, loginStep, vaultSetUp } from "./set-up.ts";
 import { snapshotBackup, snapshotObjects, snapshotPods } from "./snapshots.ts";
 import { signOnClaims, signOnSecret, signOnSteps, signOnUses } from "./sign-on.ts";
@@ -42,6 +44,7 @@ const keys = { shares: 5, threshold: 3 } as const;
 export const vault = defineService<VaultArgs>({
   name: "vault",
   summary: "Vault, or OpenBao, keeps secrets in a Raft cluster of the site, whose servers open by themselves.",
+  priority: "critical",
   schema: vaultSchema,
   requires: () => ["volumes", "certificates"],
   wants: () => ["backupStore"],
@@ -57,7 +60,10 @@ export const vault = defineService<VaultArgs>({
     ...signOnClaims({ instance, args, from }),
   ],
   provides: ["secrets"],
-  check: checkVoters,
+  check: (context) => [
+    ...checkVoters(context),
+    ...checkRestoreTest(context, { test: context.args.snapshots.test, at: below(context.from, "snapshots", "test") }),
+  ],
   offers: ({ args, needs }) => ({ secrets: { address: addressOf(args), ca: needs.get("certificates").ca } }),
   grants: ({ args, needs }) => ({
     secrets: ({ id, ask: { path } }) => ({
@@ -78,7 +84,9 @@ export const vault = defineService<VaultArgs>({
       },
     ],
   }),
-  alerts: () => alerts,
+  alerts: (instance) => [...alerts, ...metricAlerts, ...alertsOfRestoreTest(instance)],
+  dashboard,
+  scrape,
   chartNotes,
   charts: (context) => [vaultRelease(context)],
   objects: (context) => [
@@ -86,6 +94,7 @@ export const vault = defineService<VaultArgs>({
     ...loginAccounts(context),
     ...signOnSecret(context),
     ...snapshotObjects(context),
+    ...restoreTest(context),
   ],
   exports: ({ args, needs }) => ({ secretStore: { address: addressOf(args), ca: needs.get("certificates").ca } }),
   setUp: vaultSetUp,
@@ -100,24 +109,20 @@ function footprint(context: Context): Footprint {
     hooks: [
       { name: `${vaultNames(context).full}-server-test`, controller: "Pod", requests: { memory: "0Mi", cpu: "0" } },
       ...snapshotPods(context),
+      ...restoreTestPods(context),
     ],
   };
 }
 
 function servers(context: Context): Workload {
   const { instance, args, needs, from } = context;
-  const product = products[args.product];
   const volumes = needs.get("volumes");
   const main = { memory: args.memory, cpu: "100m" } as const;
   return {
     name: "server",
     controller: "StatefulSet",
     members: { perSite: votersBySite(context) },
-    selector: {
-      "app.kubernetes.io/name": product.name,
-      "app.kubernetes.io/instance": vaultNames(context).release,
-      component: "server",
-    },
+    selector: serverLabels(context),
     requests: together(main, keeper.requests),
     sizedBy: [below(from, "memory"), below(from, "voters")],
     limits: { memory: together(main, { memory: "512Mi", cpu: "0" }, { ...keeper.limits, cpu: "0" }).memory },
@@ -172,7 +177,10 @@ function servers(context: Context): Workload {
           lacking: true,
         },
     },
-    admits: [{ port: 8200, from: ["anybody"] }],
+    admits: [
+      { port: 8200, from: ["anybody"] },
+      { port: metricsPort, from: ["metrics"] },
+    ],
     reaches: ([8200, 8201] as const).map((port) => ({
       to: `${instance}/server`,
       port,

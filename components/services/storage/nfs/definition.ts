@@ -1,4 +1,4 @@
-import { below, defineService, refuseChoices, type Offers, type StatedHostAccess } from "@isthmus/core";
+import { below, defineService, refuseChoices, wholeNamespace, type Offers, type StatedHostAccess } from "@isthmus/core";
 import { nfsRelease } from "./release.ts";
 import { schema, type Args, type Context } from "./schema.ts";
 import { workloads } from "./workloads.ts";
@@ -7,6 +7,7 @@ import { workloads } from "./workloads.ts";
 export const nfs = defineService<Args>({
   name: "nfs",
   summary: "Volumes are folders of a share on a file server, which several nodes mount at once.",
+  priority: "system",
   schema,
   requires: () => [],
   provides: ["sharedVolumes", "volumes"],
@@ -27,6 +28,7 @@ export const nfs = defineService<Args>({
     ],
     hostAccess,
   }),
+  watched: wholeNamespace,
   charts: (context) => [nfsRelease(context)],
   objects: () => [],
 });
