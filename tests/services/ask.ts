@@ -15,12 +15,15 @@ export function ask(options: RequestOptions, body: string | undefined): Promise<
       response.on("data", (part: Buffer) => (text += part.toString()));
       response.on("end", () => {
         resolve({ status: response.statusCode ?? 0, text, headers: response.headers });
+        sent.destroy();
       });
     });
     sent.on("timeout", () => sent.destroy(new Error(`no answer in ${String(options.timeout)} ms`)));
     sent.on("error", (error) => {
       resolve({ status: 0, text: error.message, headers: {} });
     });
-    sent.end(body);
+    // A server that refuses hangs up: were the body on its way then, the refusal would be lost with the connection.
+    if (sent.hasHeader("expect")) sent.on("continue", () => sent.end(body));
+    else sent.end(body);
   });
 }

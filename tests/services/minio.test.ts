@@ -151,7 +151,6 @@ describe("MinIO, the real one, as its chart starts it", function () {
     await job.kill();
     const again = await runJob("minio-post-job-4", { "site-b,30,,,": "site-b,30,90,100KiB," });
     assert.equal((await ask({ method: "GET", path, account: peer() })).text, "of site-b");
-    // Of more than 256 KB a server reads no rest before it hangs up, and its answer may be lost.
     const tooMuch = await ask({ method: "PUT", path: `${bucket}/big`, body: "x".repeat(150_000), account: peer() });
     assert.match(tooMuch.text, /Bucket quota exceeded/);
     await again.kill();

@@ -73,6 +73,9 @@ export async function askS3(
     timeout: asked.timeout ?? 20_000,
     headers: {
       host,
+      ...(asked.method === "PUT" && asked.body !== undefined
+        ? { expect: "100-continue", "content-length": Buffer.byteLength(asked.body) }
+        : {}),
       // Asked for where several are deleted at once.
       ...(asked.method === "POST"
         ? {

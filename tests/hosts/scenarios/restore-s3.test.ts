@@ -267,6 +267,8 @@ describe("a cluster that keeps its snapshots in an object store", function () {
     site.set({ snapshots: snapshots(seldom) });
     await site.goesUp();
     const server = site.host("server-1");
+    // What a server leaves that is restarted while it writes a snapshot.
+    await server.ok("touch /var/lib/rancher/k3s/server/db/snapshots/cut-off-server-1-1700000000.part");
     for (const version of ["v1.30.1-k3s1", "v1.31.1-k3s1", "v1.32.1-k3s1"]) {
       await server.ok(`k3s etcd-snapshot save --name before-${version}`);
     }

@@ -17,9 +17,21 @@ def moment(seconds):
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(seconds))
 
 
+def taken(name, path):
+    """When, by its name; else by its file, as of the `.part` that a killed server leaves: `listLocalSnapshots`."""
+    try:
+        return int(name.removesuffix(".zip").rpartition("-")[2])
+    except ValueError:
+        pass
+    try:
+        return int(os.stat(path).st_mtime)
+    except FileNotFoundError:
+        return int(time.time())  # it was being written, and has its name now
+
+
 def record(server, name, location, bucket=None, error=None):
     """One snapshot on the disk, or (`bucket`) in the object store. Before a store is reached it is not known on which server."""
-    at = int(name.removesuffix(".zip").rpartition("-")[2])
+    at = taken(name, location.removeprefix("file://"))
     node = server.node if bucket is None or location else "s3"
     digest = hashlib.sha256((node + location).encode()).hexdigest()[:6]
     stored_on = "s3" if bucket is not None else server.node

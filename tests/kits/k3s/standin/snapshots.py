@@ -138,7 +138,7 @@ def save(server, name, by_hand=True):
 def keep(server, name):
     """Of those whose name begins so, the newest stay, as many as the retention says."""
     mine = sorted((file for file in os.listdir(folder(server)) if file.startswith(name)),
-                  key=lambda file: int(file.rpartition("-")[2]))
+                  key=lambda file: snapshot_files.taken(file, os.path.join(folder(server), file)))
     retention = int(server.settings.get("etcd-snapshot-retention", "5"))
     for old in mine[:-retention] if retention > 0 else []:
         os.unlink(os.path.join(folder(server), old))
@@ -147,7 +147,10 @@ def keep(server, name):
 def listing(server, as_json):
     rows = []
     for file in sorted(os.listdir(folder(server))):
-        info = os.stat(os.path.join(folder(server), file))
+        try:
+            info = os.stat(os.path.join(folder(server), file))
+        except FileNotFoundError:
+            continue  # renamed or pruned meanwhile
         rows.append(row(file, server.node, f"file://{folder(server)}/{file}", info.st_size, info.st_mtime))
     if server.settings.get("etcd-s3"):
         bucket = Bucket(server.settings)
