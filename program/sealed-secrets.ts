@@ -13,6 +13,8 @@ export function warnOfForeignSeals({ facts, services }: SitePlan, { generated }:
   const keys = services.flatMap(({ generates }) => generates).filter(({ kind }) => kind === "sealingKey");
   if (sealed.length === 0 || keys.length === 0) return;
   pulumi.all(keys.map(({ name }) => generated(name, "privateKey"))).apply((pems) => {
+    // Without an engine, a note stands in the place of each key.
+    if (!pems.every((pem) => pem.startsWith("-----BEGIN "))) return;
     for (const warning of foreignSeals(sealed, { site: facts.name, pems })) void pulumi.log.warn(warning);
   });
 }

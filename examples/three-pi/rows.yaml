@@ -1,7 +1,7 @@
 # What the document of this homelab names. README.md shows it as a table; tools/examples says what each key means and proves the rest.
 nodes:
   says: two Raspberry Pi 4 and a Pi 5, all servers that carry workloads
-  shows: length(sites.pis.nodes[?role=='server' && architecture=='arm64' && !taints[?!contains(to_string(@), 'PreferNoSchedule')]]) == `3`
+  shows: length(sites.pis.nodes[?role=='server' && architecture=='arm64' && !(taints[?effect!='PreferNoSchedule'])]) == `3`
   from:
     - { pis: nodes.pi-2.role, instead: agent }
     - { pis: nodes.pi-3.role, instead: agent }

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { execa } from "execa";
 import { parse } from "yaml";
 import { exampleFolder, exampleNames } from "../../cli/lib/examples.ts";
 import { fleetOrRefuse } from "../../plan/stack-files.ts";
@@ -24,6 +25,14 @@ describe("examples", function () {
       it("keeps every policy", () => {
         for (const [site, { policy }] of Object.entries(plannedDocument(fleetOrRefuse(exampleFolder(name))).sites))
           assert.deepEqual(mandatory(policy.failures), [], site);
+      });
+
+      it("is previewed by the command that its page names", async () => {
+        const command = join(import.meta.dirname, "../../cli/isthmus.js");
+        const { exitCode, stderr } = await execa(process.execPath, [command, "preview", "--example", name], {
+          reject: false,
+        });
+        assert.equal(exitCode, 0, stderr);
       });
 
       it("shows each row that it says is done, by the lines that it names", () => {
