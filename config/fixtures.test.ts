@@ -96,6 +96,11 @@ describe("npx isthmus preview --config", function () {
     assert.equal(exitCode, 0, stderr);
   });
 
+  it("accepts a site whose services share one login, policies too", async () => {
+    const { exitCode, stdout } = await preview(join(root, "valid", "one-login"));
+    assert.equal(exitCode, 0, stdout);
+  });
+
   it("accepts authentication by-backends of a public Traefik, policies too, where what it leads to has a login", async () => {
     const files = new Map(validFleet("public-routes"));
     const site = files.get("Pulumi.home.yaml")?.toString() ?? "";

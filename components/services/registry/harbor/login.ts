@@ -69,5 +69,7 @@ export const loginEnvironment = (context: Context) =>
 /** Annotations of core, which restart it with other settings. */
 export function loginMarks(context: Context) {
   const [secret] = loginSecret(context);
-  return secret === undefined ? {} : { "isthmus.dev/login": hashOf(secret.manifest), ...passwordMarks(secret) };
+  if (secret === undefined) return {};
+  // Policies take a whole hash for a secret, and refuse the release.
+  return { "isthmus.dev/login": hashOf(secret.manifest).slice(0, 12), ...passwordMarks(secret) };
 }
