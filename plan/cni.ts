@@ -12,5 +12,5 @@ export function cniOf(
 /** The same where it takes the place of flannel, which is part of k3s itself. */
 export function installedCniOf(services: readonly ServicePlan[]): ReturnType<typeof cniOf> {
   const cni = cniOf(services);
-  return cni?.service.service === "flannel" ? undefined : cni;
+  return cni?.offer.builtIn === true ? undefined : cni;
 }

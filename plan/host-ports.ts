@@ -11,7 +11,7 @@ export interface OnHosts {
 
 /** What services listen on at the addresses of nodes, as they state it, or as the manifests of a person's application do. */
 export function onHosts(service: ServicePlan): readonly OnHosts[] {
-  const ofPeople = ["own", "app", "home-assistant"].includes(service.service);
+  const ofPeople = service.traits?.openOnHosts === true;
   const runsOn = (pods: string) => (node: Node) => {
     const workload = service.footprint.workloads.find(({ name }) => name === pods);
     return workload === undefined || mayRunOn(workload, node);

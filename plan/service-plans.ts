@@ -18,6 +18,7 @@ import {
   type ReleasePlan,
   type Offers,
   type ServiceContext,
+  type ServiceTraits,
   type SetUp,
   type SiteExports,
   type SiteFacts,
@@ -69,6 +70,7 @@ export interface ServicePlan {
   readonly afterwards: readonly string[];
   /** k3s itself runs it, or installs its releases: its namespace and its pods are there before anything is registered. */
   readonly partOfK3s: boolean;
+  readonly traits?: ServiceTraits;
   /** Further namespaces whose pods may connect to it, or anybody; absent: nobody said. */
   readonly admits?: readonly string[] | "anybody" | undefined;
   /** What is installed before it. */
@@ -171,6 +173,7 @@ function withoutParts(
     footprint: withPriority(onChosenNodes(service.footprint(context), configured), configured),
     claims: lookUp(claims, instance, "instance"),
     partOfK3s: (service.broughtByK3s ?? service.installedByK3s) !== undefined,
+    ...(service.traits && { traits: service.traits }),
     admits: configured.admit,
     before: lookUp(before, instance, "instance"),
     providers: lookUp(providers, instance, "instance"),

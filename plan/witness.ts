@@ -7,7 +7,7 @@ export const witnessKey: SourcePath = `${fleetFile}#/witness`;
 
 /** It is a site's Alertmanager that calls the witness. */
 export const isWatched = ({ services }: SiteModel): boolean =>
-  services.some(({ service }) => service.name === "monitoring");
+  services.some(({ service }) => service.traits?.callsWitnessFrom !== undefined);
 
 /** The fleet's witness, if this site manages it. */
 export function witnessOf(site: SiteModel, { fleet: { witness }, sites }: Model): WitnessPlan | undefined {

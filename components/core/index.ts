@@ -54,6 +54,7 @@ export * from "./cron-job.ts";
 export * from "./secret-shapes.ts";
 export * from "./selector.ts";
 export * from "./server-names.ts";
+export * from "./service-traits.ts";
 export * from "./service.ts";
 export type { GivenUp } from "./given-up.ts";
 export { refuseChoices } from "./volumes-alike.ts";

@@ -19,6 +19,7 @@ import type { Priority } from "./priority.ts";
 import type { Privileges } from "./privilege.ts";
 import type { Bytes, Cpu, Duration } from "./quantity.ts";
 import type { Generated, Reference } from "./reference.ts";
+import type { ServiceTraits } from "./service-traits.ts";
 import type { SiteFacts } from "./site-facts.ts";
 import type { SourcePath } from "./source-path.ts";
 import type { WatchedPods } from "./watched-pods.ts";
@@ -182,6 +183,8 @@ export interface Service<Args = unknown> {
    * Absent: Pulumi installs them once the cluster stands.
    */
   readonly installedByK3s?: { readonly namespace?: string };
+  /** Default: none. */
+  readonly traits?: ServiceTraits | undefined;
   /** What it reads beside the stack files. Default: nothing. */
   reads?(args: Args): readonly FilesToRead[];
   /** Capabilities that it cannot do without, beside those that it claims something of. */

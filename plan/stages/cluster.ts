@@ -1,4 +1,3 @@
-import { systemUpgradeController } from "@isthmus/apps";
 import { below, type Finding } from "@isthmus/core";
 import { clusterFindings, planCluster, type ClusterPlan, type InstalledCni } from "@isthmus/k3s";
 import type { SiteModel } from "../../config/load.ts";
@@ -21,7 +20,7 @@ export function planSiteCluster(
   plan: ClusterPlan;
   findings: readonly Finding[];
 } {
-  const byController = services.some(({ service }) => service === systemUpgradeController.name);
+  const byController = services.some(({ traits }) => traits?.upgradesK3s === true);
   const facts = {
     name,
     nodes,

@@ -54,7 +54,7 @@ function planOf({ roles, port, management, open, flannel, hostPorts, ofPeople }:
   });
   const has = ["hostNetwork" as const, ...hostPorts.map((one) => `hostPort ${one}` as const)];
   const service = madeUpPlan({
-    service: ofPeople ? "own" : "made-up",
+    traits: ofPeople ? { openOnHosts: true } : {},
     privileges: { hostAccess: [{ pods: "agent", has, why: "it measures the host" }] },
   });
   const site = {

@@ -10,6 +10,8 @@ export interface CniPort {
 export interface CniOffer {
   /** Identifies it for the life of the cluster: servers refuse to change to one of another name. */
   readonly name: string;
+  /** It is part of k3s itself. Default: k3s installs its charts, and turns its own off. */
+  readonly builtIn?: true | undefined;
   /**
    * The networks that processes of nodes, such as the API server, come from when they connect to pods of other nodes. No pod is given
    * an address in them. Absent: not known, so anybody may connect where nodes have to.

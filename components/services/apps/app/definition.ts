@@ -7,6 +7,7 @@ export const app = defineApp<Args>({
   name: "app",
   summary: "Any container image, with its volumes, variables, route and claims; no manifests needed.",
   schema,
+  traits: { openOnHosts: true },
   volumes: ({ volumes }) =>
     Object.fromEntries(Object.entries(volumes).map(([name, volume]) => [name, { ...volume, at: ["volumes", name] }])),
   claims: ({ args }) => args.claims,

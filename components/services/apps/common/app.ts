@@ -88,6 +88,7 @@ export interface Process {
 }
 
 interface HostUse {
+  /** A node's firewall lets people reach its ports only if the app has the trait `openOnHosts`. */
   readonly network?: true;
   readonly privileged?: true;
   readonly folders?: readonly string[];

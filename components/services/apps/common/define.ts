@@ -22,7 +22,7 @@ import { footprintOf, levelOf, privilegesOf } from "./footprint.ts";
 import { objectsOf } from "./objects.ts";
 import type { CommonArgs } from "./shapes.ts";
 
-type AsService<Args> = Pick<Service<Args>, "name" | "summary" | "schema" | "check" | "generates" | "afterwards">;
+type AsService<Args> = Pick<Service<Args>, "name" | "summary" | "schema" | "traits" | "check" | "generates" | "afterwards">;
 
 /** What makes one app different from another. */
 interface AppDefinition<Args> extends AsService<Args> {
@@ -40,12 +40,13 @@ const ownDefaults = ownSchema.parse({});
 
 /** A service of the catalogue from the processes, volumes and claims of an app. */
 export function defineApp<Args extends CommonArgs>(definition: AppDefinition<Args>): Service {
-  const { name, summary, schema } = definition;
+  const { name, summary, schema, traits } = definition;
   const app = onceEach((context: ServiceContext<Args>) => appOf(definition, context));
   return defineService<Args>({
     name,
     summary,
     schema,
+    traits,
     requires: (args) => [
       ...unique(Object.values(definition.volumes?.(args) ?? {}).flatMap(storageFor)),
       ...(resticOf(args) ? ["backupStore" as const] : []),

@@ -31,6 +31,7 @@ export const homeAssistant = defineApp<Args>({
   name: "home-assistant",
   summary: "Home Assistant automates a home, on the node that has its USB stick.",
   schema,
+  traits: { openOnHosts: true },
   volumes: ({ config }) => ({ config: { ...config, hasDatabase: true, at: ["config"] } }),
   processes: ({ args, site }) => [
     {

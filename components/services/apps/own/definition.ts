@@ -53,6 +53,7 @@ export const own = defineService<OwnArgs>({
   name: "own",
   summary: "An application of your own, from manifests, a Kustomize folder or a chart, with what it claims of others.",
   schema: ownSchema,
+  traits: { openOnHosts: true },
   reads: ({ manifests, kustomize }) => [
     ...(manifests === undefined ? [] : [{ key: "manifests", path: manifests, as: "files" as const }]),
     ...(kustomize === undefined ? [] : [{ key: "kustomize", path: kustomize, as: "kustomize" as const }]),

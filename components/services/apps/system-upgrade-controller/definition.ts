@@ -20,6 +20,7 @@ export const systemUpgradeController = defineService<Args>({
   name: "system-upgrade-controller",
   summary: "system-upgrade-controller upgrades k3s from inside the cluster, in place of `pulumi up`.",
   schema,
+  traits: { upgradesK3s: true },
   requires: () => [],
   provides: [],
   // Its jobs replace a file of their node.

@@ -10,7 +10,7 @@ export const flannel = defineService({
   requires: () => [],
   provides: ["cni"],
   // k3s enforces NetworkPolicies beside it: https://docs.k3s.io/networking/networking-services#network-policy-controller
-  offers: ({ site }) => ({ cni: { name: "flannel", nodesComeFrom: nodesComeFrom(site) } }),
+  offers: ({ site }) => ({ cni: { name: "flannel", builtIn: true, nodesComeFrom: nodesComeFrom(site) } }),
   footprint: () => ({ workloads: [], podSecurity: "privileged", looksNamesUp: false }),
   charts: () => [],
   objects: () => [],

@@ -34,6 +34,7 @@ export const monitoring = defineService<MonitoringArgs>({
   summary: "Prometheus measures the site, Alertmanager tells a person, Grafana shows it; sites watch one another.",
   priority: "high",
   schema: monitoringSchema,
+  traits: { callsWitnessFrom: "alertmanager" },
   requires: ({ federation, history, alerts }) => [
     "volumes",
     ...((federation ?? history?.exchange) === undefined ? [] : (["certificates"] as const)),
