@@ -1,6 +1,6 @@
 import { referencesIn, unique } from "@isthmus/core";
 import type { WitnessPlan } from "@isthmus/hosts";
-import { overlayKey } from "@isthmus/overlay";
+import { overlayKey, providerOf } from "@isthmus/overlay";
 import type { SiteModel } from "../config/load.ts";
 import type { ServicePlan } from "./service-plans.ts";
 import type { OverlayPlan } from "./stages/overlay.ts";
@@ -20,7 +20,7 @@ export function neededSecrets(
   { overlay, witness }: { readonly overlay?: OverlayPlan | undefined; readonly witness?: WitnessPlan | undefined } = {},
 ): NeededSecret[] {
   const joining =
-    overlay?.join?.provider !== "tailscale" ? [] : [{ name: overlayKey, for: "machines that join the overlay" }];
+    providerOf(overlay?.join)?.admitsBy !== "key" ? [] : [{ name: overlayKey, for: "machines that join the overlay" }];
   const alerts = Object.values(witness?.alerts ?? {}).flatMap((name) =>
     name === undefined ? [] : [{ name, for: "alerts of the witness" }],
   );

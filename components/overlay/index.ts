@@ -2,6 +2,7 @@
 export { overlayKey, planJoin, type JoinPlan } from "./join.ts";
 export { overlayMembers, type OverlayMembers } from "./member.ts";
 export { pinnedRelease, tailscaleVersion, zerotierVersion } from "./pins.ts";
+export { overlayProviders, providerOf } from "./providers.ts";
 export type { OverlayReach, ReachedSite } from "./reach.ts";
 export { overlayCidr, overlaySchema, type OverlaySettings } from "./schema.ts";
 export { tailscalePolicy } from "./tailscale/policy.ts";

@@ -1,5 +1,6 @@
 import type { Parameters } from "@isthmus/remote/script";
 import type { JoiningNode } from "./joining-node.ts";
+import type { JoinedProvider } from "./providers.ts";
 import type { OverlaySettings, TailscaleSettings } from "./schema.ts";
 import { tailscaleParameters } from "./tailscale/parameters.ts";
 import { zerotierParameters } from "./zerotier/parameters.ts";
@@ -17,7 +18,7 @@ interface Joining {
 
 /** How a site's machines become members of an overlay. */
 export interface JoinPlan {
-  readonly provider: "tailscale" | "zerotier";
+  readonly provider: JoinedProvider;
   /** The site that tells the others the network. Absent: the stack file does, or there is none to tell. */
   readonly networkOf?: string;
   readonly nodes: readonly Joining[];

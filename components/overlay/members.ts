@@ -13,6 +13,7 @@ import {
 } from "@pulumi/pulumi";
 import type { JoinPlan } from "./join.ts";
 import { askingOf, memberFrom, memberNotices, type OverlayMember, type OverlayMembers } from "./member.ts";
+import { overlayProviders } from "./providers.ts";
 import type { Reached } from "./reached.ts";
 import { joinScripts } from "./scripts/scripts.ts";
 
@@ -58,7 +59,7 @@ export class Members extends ComponentResource {
         scripted,
       );
       // Nothing that it prints is secret.
-      const known = { asked, layer2: plan.provider === "zerotier" };
+      const known = { asked, layer2: overlayProviders[plan.provider].layer2 };
       return unsecret(script.stdout).apply((text) => [node, memberFrom(text, known)] as const);
     });
     this.members = all(found).apply((some) =>

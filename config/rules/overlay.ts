@@ -9,7 +9,7 @@ import {
   usableRange,
   type Finding,
 } from "@isthmus/core";
-import { overlayCidr } from "@isthmus/overlay";
+import { overlayCidr, overlayProviders } from "@isthmus/overlay";
 import { fleetFile } from "../files.ts";
 import type { Model, SiteModel } from "../load.ts";
 import { defineRule } from "../rules.ts";
@@ -93,13 +93,7 @@ function overlayPools(site: SiteModel, overlay: Model["fleet"]["overlay"]): Find
     .map(([name, pool]) => ({
       rule: poolNeedsLayer2Rule.id,
       at: below(site.from, "pools", name),
-      problem: `"${poolText(pool)}" is on the overlay, where nothing can announce it: ${whyNobody[overlay.provider]}`,
+      problem: `"${poolText(pool)}" is on the overlay, where nothing can announce it: ${overlayProviders[overlay.provider].whyNoPools}`,
       fix: `set ${keyText(below(site.from, "pools", name))} to a range in a network of the site, or remove it: other sites reach a service at a port on the nodes' overlay addresses, \`services.NAME.reach: { network: overlay, port: ${nodePorts.first + 10} }\``,
     }));
 }
-
-const whyNobody = {
-  zerotier:
-    "ZeroTier asks only members that have an address on an interface, and a load balancer puts none of these on any",
-  tailscale: "Tailscale carries no ARP",
-} as const;

@@ -8,7 +8,7 @@ import {
   type NodeFirewall,
 } from "@isthmus/firewall";
 import { openingsOf } from "@isthmus/k3s";
-import { overlayCidr } from "@isthmus/overlay";
+import { overlayCidr, providerOf } from "@isthmus/overlay";
 import type { Fleet } from "../../config/fleet-schema.ts";
 import type { SiteModel } from "../../config/load.ts";
 import { installedCniOf } from "../cni.ts";
@@ -50,20 +50,12 @@ function isOfUnknownCni({ site, services }: Pick<Guarded, "site" | "services">):
 /** People of the home, and whatever of the cluster asks by the same way. */
 const everyone = ["nodes", "pods", "site", "overlay", "elsewhere"] as const satisfies readonly Origin[];
 
-/** By which overlays reach one another without a relay; both know their members by keys. */
-const portOfOverlay: Readonly<Record<string, number>> = {
-  // https://docs.zerotier.com/faq#what-ports-does-zerotier-use
-  zerotier: 9993,
-  // https://tailscale.com/kb/1082/firewall-ports
-  tailscale: 41641,
-};
-
 const ntp: Opening = { port: 123, protocol: "udp", from: ["nodes", "site"] };
 
 /** What listens on a node, whether it has a firewall or not. */
 export function nodeFirewall(node: Node, { site, services, fleet }: Guarded): Omit<NodeFirewall, "forwards"> {
   const here = services.flatMap(onHosts).filter(({ runsOn }) => runsOn(node));
-  const overlay = portOfOverlay[fleet.overlay?.provider ?? ""];
+  const overlay = providerOf(fleet.overlay)?.port;
   const cni = installedCniOf(services);
   return {
     node: node.name,

@@ -1,4 +1,4 @@
-import { identitiesIn, overlayKey, type OverlayMembers } from "@isthmus/overlay";
+import { identitiesIn, overlayKey, overlayProviders, type OverlayMembers } from "@isthmus/overlay";
 import { Controller, Members } from "@isthmus/overlay/components";
 import type { Input, Resource } from "@pulumi/pulumi";
 import type { SitePlan } from "../../plan/plans.ts";
@@ -34,7 +34,7 @@ export function buildOverlay(
   const { join: plan, controller } = overlay;
   const reached = { machines, privateKey: sshKeyOf(site, secret), after: prepared };
   const name = `${facts.name}-overlay`;
-  if (plan.provider === "tailscale")
+  if (overlayProviders[plan.provider].admitsBy === "key")
     return { members: new Members(name, { plan, ...reached, key: secret(overlayKey), before }, { parent }) };
   if (controller === undefined) {
     const network = peers.find((peer) => peer.site === plan.networkOf)?.values?.overlayNetwork;

@@ -1,10 +1,8 @@
 import { claimsOf } from "@isthmus/core";
-import { overlayCidr } from "@isthmus/overlay";
+import { overlayCidr, providerOf } from "@isthmus/overlay";
 import type { FleetPlan, SitePlan } from "../../../plan/plans.ts";
 import type { ServicePlan } from "../../../plan/service-plans.ts";
 import type { PicturedLink, PicturedService, PicturedSite } from "./fleet.ts";
-
-const overlays = { zerotier: "ZeroTier", tailscale: "Tailscale", routed: "routers" } as const;
 
 /** The sites of a plan as the picture shows them. */
 export function picturedSites({ sites }: FleetPlan): PicturedSite[] {
@@ -18,7 +16,7 @@ export function picturedLink({ model, sites }: FleetPlan): PicturedLink | undefi
   // `links` itself only passes on what the others use.
   const services = new Set(sites.flatMap(({ links }) => links.map(({ service }) => service)));
   services.delete("links");
-  const label = [overlays[overlay.provider], overlayCidr(overlay)].filter((part) => part !== undefined).join(" ");
+  const label = [providerOf(overlay)?.title ?? "routers", overlayCidr(overlay)].filter((part) => part !== undefined).join(" ");
   return { overlay: label, services: [...services] };
 }
 
