@@ -65,6 +65,12 @@ describe("what services do outside of their site", () => {
     assert.deepEqual(errands["kubernetes"], ["nodes get no image that they have not got: names"]);
   });
 
+  it("needs neither names nor the internet for a store at a private IPv6 address", () => {
+    const store = 'offsite: { endpoint: "https://[fd00::9]:9000", bucket: backups, accessKey: nasKey, secretKey: nasSecret }';
+    const fleet = defaultStacks((text) => text.replace("offsite: { peer: site-b }", store));
+    assert.equal(errandsOf(fleet, "site-a")["longhorn"], undefined);
+  });
+
   it("needs the internet for a store outside, and no names of the site where machines ask others, too", () => {
     const outside = (text: string): string =>
       text.replace(

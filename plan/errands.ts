@@ -1,5 +1,5 @@
 import type { Beyond, Errand, PlacedService } from "@isthmus/availability";
-import { familyOf, isPrivateAddress, referencesIn, unique, type SiteExports } from "@isthmus/core";
+import { familyOf, hostOfUrl, isPrivateAddress, referencesIn, unique, type SiteExports } from "@isthmus/core";
 import type { SitePlan } from "./plans.ts";
 import type { ServicePlan } from "./service-plans.ts";
 
@@ -38,7 +38,7 @@ export const errandsWithout = ({ workloads, providers }: Pick<PlacedService, "wo
 /** The same for the cluster itself: nodes pull images, and servers bring snapshots away. */
 export function errandsOfCluster(place: Place): Errand[] {
   const { registries, snapshots } = place.site.kubernetes;
-  const mirrors = unique(Object.values(registries.mirrors).flat()).map((url) => new URL(url).hostname);
+  const mirrors = unique(Object.values(registries.mirrors).flat()).map(hostOfUrl);
   const ways =
     registries.fallback || mirrors.length === 0 ? [publicName(place)] : mirrors.map((host) => wayTo(host, place));
   // Any mirror that can still be reached is enough.
@@ -63,7 +63,7 @@ function backups(plan: ServicePlan, place: Place, sites: readonly Place[]): Erra
   if (store === undefined) return [];
   const undone = `nothing is backed up to ${store.place}`;
   if (store.peer !== undefined) return atPeer({ site: store.peer, output: "objectStore", to: "write", undone }, sites);
-  const needs = typeof store.endpoint === "string" ? wayToStore(new URL(store.endpoint).hostname, store.at, place) : [];
+  const needs = typeof store.endpoint === "string" ? wayToStore(hostOfUrl(store.endpoint), store.at, place) : [];
   return needs.length === 0 ? [] : [{ undone, needs }];
 }
 
@@ -79,7 +79,7 @@ function stored(plan: ServicePlan, place: Place): Errand[] {
   const store = provider?.offers.objectStore;
   if (store?.standsAt === undefined || store.standsAt === place.facts.name) return [];
   const undone = `its buckets at ${store.standsAt} are out of reach`;
-  const needs = wayToStore(new URL(store.endpoint).hostname, store.standsAt, place);
+  const needs = wayToStore(hostOfUrl(store.endpoint), store.standsAt, place);
   return needs.length === 0 ? [] : [{ undone, needs }];
 }
 

@@ -1,4 +1,4 @@
-import { familyOf, unique } from "@isthmus/core";
+import { familyOf, hostOfUrl, unique } from "@isthmus/core";
 import type { SiteModel } from "../config/load.ts";
 import { imagesOf } from "./cold-start/images.ts";
 import type { DnsRecord } from "./dns-record.ts";
@@ -27,6 +27,6 @@ export function namesOnHosts(
 /** The name in a URL, or in a host with its port; nothing of an address. */
 function hostIn(written: string): string | undefined {
   const text = written.includes("://") ? written : `https://${written}`;
-  const host = URL.canParse(text) ? new URL(text).hostname : undefined;
+  const host = URL.canParse(text) ? hostOfUrl(text) : undefined;
   return host === undefined || familyOf(host) !== undefined ? undefined : host;
 }

@@ -7,6 +7,7 @@ import {
   compareAddresses,
   contains,
   familyOf,
+  hostOfUrl,
   isPrivateAddress,
   overlap,
   rangeBetween,
@@ -95,6 +96,15 @@ describe("addresses of either family", () => {
       "[fd00::1]",
       "k3s.example.com",
     ]);
+  });
+
+  it("are read from a URL without their brackets", () => {
+    const urls = ["https://10.0.20.1:5000", "https://[fd00::1]:5000/v2", "https://k3s.example.com"];
+    assert.deepEqual(urls.map(hostOfUrl), ["10.0.20.1", "fd00::1", "k3s.example.com"]);
+  });
+
+  it("are counted on exactly, also by more places than a number holds digits", () => {
+    assert.equal(addressAfter(cidrRange("fd00::1/128").first, 2 ** 64).toString(), "fd00:0:0:1::1");
   });
 
   it("stand for their network with host bits cleared", () => {

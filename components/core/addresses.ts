@@ -43,6 +43,15 @@ export const isPrivateAddress = (address: string): boolean => notOnTheInternet.h
 /** An address or a DNS name as it stands in a URL. */
 export const urlHost = (host: string): string => (familyOf(host) === "ipv6" ? `[${host}]` : host);
 
+/** The host of a URL as `familyOf` takes it: an IPv6 address is without its brackets. */
+export const hostOfUrl = (url: string): string => new URL(url).hostname.replace(/^\[(.*)\]$/, "$1");
+
+/** The length in bits of an address, or of the addresses of a network in CIDR notation. */
+export const addressBits = (text: string): 32 | 128 => (text.includes(":") ? 128 : 32);
+
+/** The network that holds this address alone. */
+export const hostCidr = (address: string): string => `${address}/${String(addressBits(address))}`;
+
 /** For sorting, from the lowest; every IPv4 address is below every IPv6 one. */
 export function compareAddresses(a: Address, b: Address): number {
   const [left, right] = [partsOf(a), partsOf(b)];
@@ -64,9 +73,10 @@ export function addressAfter(address: Address, places: number): Address {
   const bytes = address.toByteArray();
   let rest = places;
   for (let at = bytes.length - 1; at >= 0 && rest > 0; at -= 1) {
-    const sum = (bytes[at] ?? 0) + rest;
+    // Byte by byte: a sum with the whole of `rest` would be rounded above 2 ** 53.
+    const sum = (bytes[at] ?? 0) + (rest % 256);
     bytes[at] = sum % 256;
-    rest = Math.floor(sum / 256);
+    rest = Math.floor(rest / 256) + Math.floor(sum / 256);
   }
   return ipaddr.fromByteArray(bytes);
 }

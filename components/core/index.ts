@@ -40,6 +40,7 @@ export * from "./once-each.ts";
 export * from "./optimise-later.ts";
 export * from "./placement.ts";
 export * from "./plan.ts";
+export * from "./pod-subnets.ts";
 export * from "./policy-exception.ts";
 export * from "./priority.ts";
 export * from "./privilege.ts";

@@ -1,4 +1,4 @@
-import { below, keyText, prefixLength, type Finding } from "@isthmus/core";
+import { addressBits, below, keyText, podSubnetCount, podSubnetPrefix, prefixLength, type Finding } from "@isthmus/core";
 import type { Model, SiteModel } from "../load.ts";
 import { defineRule } from "../rules.ts";
 
@@ -10,14 +10,12 @@ const clusterNetworkSizeRule = defineRule({
   docs: "docs/reference/site.md#kubernetes",
 });
 
-/** A node takes a /24 of the pods' network: `--node-cidr-mask-size-ipv4` of kube-controller-manager, which k3s leaves as it is. */
-const nodePrefix = 24;
 /** https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/nodeipam/ipam/cidrset/cidr_set.go (`clusterSubnetMaxDiff`) */
-const widestPods = nodePrefix - 16;
+const mostSubnetBits = 16;
 /** https://github.com/kubernetes/kubernetes/blob/v1.34.3/cmd/kube-apiserver/app/options/validation.go (`maxCIDRBits`) */
-const widestServices = 32 - 20;
+const mostServiceBits = 20;
 /** k3s gives cluster DNS the tenth address: https://github.com/k3s-io/k3s/blob/v1.34.3%2Bk3s1/pkg/cli/server/server.go */
-const narrowestServices = 28;
+const fewestServiceBits = 4;
 
 /** Networks inside a cluster have room for its nodes, and a size that Kubernetes accepts. They cannot be changed later. */
 export function checkClusterNetworks({ sites }: Model): Finding[] {
@@ -28,9 +26,10 @@ const nodesText = (count: number): string => (count === 1 ? "1 node" : `${count}
 
 function pods(site: SiteModel): Finding[] {
   const { clusterCidr } = site.kubernetes;
-  const prefix = prefixLength(clusterCidr);
+  const nodePrefix = podSubnetPrefix(clusterCidr);
+  const widestPods = nodePrefix - mostSubnetBits;
   const at = below(site.from, "kubernetes", "clusterCidr");
-  if (prefix < widestPods)
+  if (prefixLength(clusterCidr) < widestPods)
     return [
       {
         rule: clusterNetworkSizeRule.id,
@@ -39,7 +38,7 @@ function pods(site: SiteModel): Finding[] {
         fix: `set ${keyText(at)} to a network between /${widestPods} and /${nodePrefix}: each node takes a /${nodePrefix} of it`,
       },
     ];
-  const room = prefix > nodePrefix ? 0 : 2 ** (nodePrefix - prefix);
+  const room = podSubnetCount(clusterCidr);
   const nodes = site.nodes.length;
   if (nodes <= room) return [];
   const needed = nodePrefix - Math.ceil(Math.log2(nodes));
@@ -56,6 +55,8 @@ function pods(site: SiteModel): Finding[] {
 function services(site: SiteModel): Finding[] {
   const { serviceCidr } = site.kubernetes;
   const prefix = prefixLength(serviceCidr);
+  const widestServices = addressBits(serviceCidr) - mostServiceBits;
+  const narrowestServices = addressBits(serviceCidr) - fewestServiceBits;
   if (prefix >= widestServices && prefix <= narrowestServices) return [];
   const why =
     prefix < widestServices

@@ -1,5 +1,5 @@
 import type { ImageSource } from "@isthmus/availability";
-import { below, familyOf, isPrivateAddress, keyText, unique, type SourcePath } from "@isthmus/core";
+import { below, familyOf, hostOfUrl, isPrivateAddress, keyText, unique, type SourcePath } from "@isthmus/core";
 import { isOwnName } from "../errands.ts";
 import type { ServicePlan } from "../service-plans.ts";
 import type { Cut, Want } from "./circle.ts";
@@ -48,7 +48,7 @@ interface Source {
 function pullOf(image: NamedImage, place: Place, answering: Answering): readonly Want[] {
   const site = place.facts.name;
   const sources = endpointsOf(image, place).map((endpoint): Source => {
-    const host = new URL(endpoint.includes("://") ? endpoint : `https://${endpoint}`).hostname;
+    const host = hostOfUrl(endpoint.includes("://") ? endpoint : `https://${endpoint}`);
     const registry = answering(endpoint, site);
     // Names of the fleet's own services stand in the nodes' hosts files: plan/names-on-hosts.ts.
     return { host, registry, nameServers: registry === undefined ? nameServersFor(host, place, answering) : [] };

@@ -1,4 +1,4 @@
-import { below, familyOf, getAt, keyText, peerValuesNeeded, type Finding } from "@isthmus/core";
+import { below, familyOf, getAt, hostOfUrl, keyText, peerValuesNeeded, type Finding } from "@isthmus/core";
 import type { Model, SiteModel } from "../../config/load.ts";
 import { isLocalTo, isReusedIn } from "../../config/reused-ranges.ts";
 import { claimRecords } from "../dns.ts";
@@ -49,7 +49,7 @@ function neededNames(user: SitePlan, owner: SitePlan, isAmbiguous: IsAmbiguous):
 function storesAt(user: SitePlan, { facts }: SitePlan, isAmbiguous: IsAmbiguous): Finding[] {
   return user.services.flatMap(({ offers: { objectStore: store }, from }) => {
     if (store?.standsAt !== facts.name) return [];
-    const value = new URL(store.endpoint).hostname;
+    const value = hostOfUrl(store.endpoint);
     const named = { name: store.endpoint, value, from: below(from, "endpoint") };
     return isAmbiguous(value) ? [finding(named, user, "set `endpoint` to its address on the overlay")] : [];
   });
@@ -65,7 +65,7 @@ function unverifiedApis({ proxmox, from }: SiteModel, isAmbiguous: IsAmbiguous):
     })),
   ];
   return apis.flatMap(({ api, at }) => {
-    if (api?.acceptAnyCertificate === undefined || !isAmbiguous(new URL(api.endpoint).hostname)) return [];
+    if (api?.acceptAnyCertificate === undefined || !isAmbiguous(hostOfUrl(api.endpoint))) return [];
     const problem = `"${api.endpoint}" is another machine at another site, which would be sent the token unverified`;
     const fix = `remove ${keyText(below(at, "acceptAnyCertificate"))}, and trust the host's certificate instead`;
     return [{ rule: rangeNotRoutedRule.id, at: below(at, "endpoint"), problem, fix }];

@@ -1,4 +1,4 @@
-import { cidrRange, contains } from "@isthmus/core";
+import { addressBits, cidrRange, contains, hostCidr } from "@isthmus/core";
 import { asText, listAt, mapAt, type Json, type KubernetesObject } from "./kubernetes.ts";
 import { manifestsOf } from "./k3s-objects.ts";
 import { selects } from "../../../policy/subjects/selects.ts";
@@ -61,8 +61,8 @@ function isPeer(peer: Json, caller: Caller, own: string): boolean {
     const { cidr, except } = mapAt(peer, "ipBlock");
     // Of single addresses there are hundreds: they are compared as they stand.
     const isIn = (block: unknown): boolean =>
-      asText(block).endsWith("/32")
-        ? block === `${caller.address}/32`
+      asText(block).endsWith(`/${String(addressBits(asText(block)))}`)
+        ? block === hostCidr(caller.address)
         : contains(cidrRange(asText(block)), caller.address);
     return cidr !== undefined && isIn(cidr) && !(Array.isArray(except) && except.some(isIn));
   }

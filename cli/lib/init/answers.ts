@@ -1,4 +1,4 @@
-import { canonicalCidr, cidrRange, contains } from "@isthmus/core";
+import { canonicalCidr, cidrRange, contains, familyOf } from "@isthmus/core";
 import { UsageError } from "../exit.ts";
 import type { NewFleet } from "./files.ts";
 import { checkAddress, readHardware, readMachine, withRoles, type Hardware, type Machine } from "./machine.ts";
@@ -133,7 +133,7 @@ function readPlaces(typed: string): readonly string[] {
   throw new Error("Two places, with a comma between them.");
 }
 
-/** The /24 that the first address is in: what most homes have. */
+/** The /24 or /64 that the first address is in: what most homes have. */
 function networkAround([first = "0.0.0.0"]: readonly string[]): string {
-  return canonicalCidr(`${first}/24`);
+  return canonicalCidr(`${first}/${familyOf(first) === "ipv6" ? "64" : "24"}`);
 }

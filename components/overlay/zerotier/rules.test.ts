@@ -25,6 +25,26 @@ describe("flow rules of ZeroTier", () => {
     ]);
   });
 
+  it("let only IPv6 pass where the overlay's addresses are IPv6", () => {
+    const sites = [{ site: "home", addresses: { "pi-1": "fd00:17::11" } }];
+    const reach = [{ at: "home", port: 30010, service: "minio" }];
+    assert.deepEqual(zerotierRules(sites, reach).split("\n").slice(0, 4), [
+      "drop not ethertype ipv6;",
+      "accept ipprotocol icmp6;",
+      "# minio of home",
+      "accept ipprotocol tcp and ipdest fd00:17::11/128 and dport 30010;",
+    ]);
+    // Printed by rule-compiler/cli.js of ZeroTierOne 36b4659f for that text.
+    assert.deepEqual(controllerRules(sites, reach).slice(0, 6), [
+      { type: "MATCH_ETHERTYPE", not: true, or: false, etherType: 34525 },
+      { type: "ACTION_DROP" },
+      { type: "MATCH_IP_PROTOCOL", not: false, or: false, ipProtocol: 58 },
+      { type: "ACTION_ACCEPT" },
+      { type: "MATCH_IP_PROTOCOL", not: false, or: false, ipProtocol: 6 },
+      { type: "MATCH_IPV6_DEST", not: false, or: false, ip: "fd00:17::11/128" },
+    ]);
+  });
+
   it("are kept by a controller as ZeroTier's own compiler makes them of that text", () => {
     const sites = [{ site: "home", addresses: { "pi-1": "10.147.17.11" } }];
     // Printed by rule-compiler/cli.js of ZeroTierOne 36b4659f for what `zerotierRules` gives here.

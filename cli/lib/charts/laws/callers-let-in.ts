@@ -1,4 +1,4 @@
-import { addressAfter, cidrRange, prefixLength } from "@isthmus/core";
+import { cidrRange, podSubnetCount, podSubnetStart } from "@isthmus/core";
 import type { CalledService, MonitorFacts, ServiceFacts } from "../facts.ts";
 import { k3sApis, keptServices } from "../k3s-objects.ts";
 import { isLetIn, policiesAt, type Called, type Caller } from "../let-in.ts";
@@ -206,7 +206,5 @@ function nodesAsSeen({ plan: { facts, cluster } }: RenderedSite): readonly Calle
   if (stated !== undefined) return stated.map((address) => ({ address: address.toString() }));
   if (["host-gw", "none"].includes(cluster.settings.flannel))
     return facts.topology.nodes.map(({ address }) => ({ address }));
-  const { first } = cidrRange(podCidr);
-  const lastNode = 2 ** (32 - prefixLength(podCidr)) - 256;
-  return [0, 256, lastNode].map((places) => ({ address: addressAfter(first, places).toString() }));
+  return [0, 1, podSubnetCount(podCidr) - 1].map((index) => ({ address: podSubnetStart(podCidr, index) }));
 }

@@ -1,4 +1,4 @@
-import { addressAfter, cidrRange, defineService, prefixLength, type SiteFacts } from "@isthmus/core";
+import { defineService, hostCidr, podSubnetCount, podSubnetStart, type SiteFacts } from "@isthmus/core";
 import { z } from "zod";
 
 /** k3s' own network between pods. How it carries packets between nodes stands under `kubernetes.flannel`: no node starts without. */
@@ -16,9 +16,6 @@ export const flannel = defineService({
   objects: () => [],
 });
 
-/** Each node has so large a network for its pods: https://github.com/k3s-io/k3s/blob/v1.34.3%2Bk3s1/pkg/daemons/control/server.go (kube-controller-manager's default) */
-const prefixOfNode = 24;
-
 /** Parts are given out one after the other, also to a node in the place of another; etcd takes no object above 1.5 MiB. */
 const mostNodes = 4096;
 
@@ -28,10 +25,6 @@ const mostNodes = 4096;
  */
 function nodesComeFrom({ kubernetes: { flannel: backend, podCidr }, networks }: SiteFacts): readonly string[] {
   if (backend === "host-gw") return networks.filter(({ nodes }) => nodes.length > 0).map(({ cidr }) => cidr);
-  const { first } = cidrRange(podCidr);
-  const count = Math.min(2 ** Math.max(0, prefixOfNode - prefixLength(podCidr)), mostNodes);
-  return Array.from(
-    { length: count },
-    (_, index) => `${addressAfter(first, index * 2 ** (32 - prefixOfNode)).toString()}/32`,
-  );
+  const count = Math.min(podSubnetCount(podCidr), mostNodes);
+  return Array.from({ length: count }, (_, index) => hostCidr(podSubnetStart(podCidr, index)));
 }
