@@ -66,7 +66,8 @@ describe("what services do outside of their site", () => {
   });
 
   it("needs neither names nor the internet for a store at a private IPv6 address", () => {
-    const store = 'offsite: { endpoint: "https://[fd00::9]:9000", bucket: backups, accessKey: nasKey, secretKey: nasSecret }';
+    const store =
+      'offsite: { endpoint: "https://[fd00::9]:9000", bucket: backups, accessKey: nasKey, secretKey: nasSecret }';
     const fleet = defaultStacks((text) => text.replace("offsite: { peer: site-b }", store));
     assert.equal(errandsOf(fleet, "site-a")["longhorn"], undefined);
   });

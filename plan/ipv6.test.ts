@@ -16,7 +16,8 @@ function withNetworks(clusterCidr: string, serviceCidr: string): Model {
 
 describe("a cluster with IPv6 networks", () => {
   it("needs a /64 for each node, and a size for services that the API server takes", () => {
-    const fixes = (pods: string, services: string) => checkClusterNetworks(withNetworks(pods, services)).map(({ fix }) => fix);
+    const fixes = (pods: string, services: string) =>
+      checkClusterNetworks(withNetworks(pods, services)).map(({ fix }) => fix);
     assert.deepEqual(fixes("fd00:42::/56", "fd00:43::/112"), []);
     assert.deepEqual(fixes("fd00:42::/63", "fd00:43::/64"), [
       "set `kubernetes.clusterCidr` to a /62 or wider; it cannot be changed once the cluster runs",
@@ -33,6 +34,9 @@ describe("a cluster with IPv6 networks", () => {
     }
     const nodes = ["fd00:42::", "fd00:42:0:1::", "fd00:42:0:ff::"];
     const others = ["fd00:42::2", "fd00:42:0:1::2", "fd00:42:0:100::"];
-    assert.deepEqual([...nodes, ...others].filter((address) => admitted.check(address, "ipv6")), nodes);
+    assert.deepEqual(
+      [...nodes, ...others].filter((address) => admitted.check(address, "ipv6")),
+      nodes,
+    );
   });
 });

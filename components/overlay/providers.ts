@@ -25,7 +25,8 @@ export const overlayProviders: Readonly<Record<JoinedProvider, OverlayProvider>>
     port: 9993,
     admitsBy: "controller",
     layer2: true,
-    whyNoPools: "ZeroTier asks only members that have an address on an interface, and a load balancer puts none of these on any",
+    whyNoPools:
+      "ZeroTier asks only members that have an address on an interface, and a load balancer puts none of these on any",
   },
   tailscale: {
     title: "Tailscale",

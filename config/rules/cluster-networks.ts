@@ -1,4 +1,12 @@
-import { addressBits, below, keyText, podSubnetCount, podSubnetPrefix, prefixLength, type Finding } from "@isthmus/core";
+import {
+  addressBits,
+  below,
+  keyText,
+  podSubnetCount,
+  podSubnetPrefix,
+  prefixLength,
+  type Finding,
+} from "@isthmus/core";
 import type { Model, SiteModel } from "../load.ts";
 import { defineRule } from "../rules.ts";
 

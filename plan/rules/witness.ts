@@ -44,7 +44,9 @@ export function checkWitness({ fleet, sites: stated }: Model, sites: readonly Si
 }
 
 function offTheOverlay({ facts, services }: SitePlan): Finding[] {
-  const callers = services.flatMap(({ footprint, traits }) => footprint.workloads.filter(({ name }) => name === traits?.callsWitnessFrom));
+  const callers = services.flatMap(({ footprint, traits }) =>
+    footprint.workloads.filter(({ name }) => name === traits?.callsWitnessFrom),
+  );
   return facts.topology.nodes
     .filter((node) => node.overlayAddress === undefined && callers.some((caller) => mayRunOn(caller, node)))
     .map(({ name, from }) => ({

@@ -16,7 +16,9 @@ export function picturedLink({ model, sites }: FleetPlan): PicturedLink | undefi
   // `links` itself only passes on what the others use.
   const services = new Set(sites.flatMap(({ links }) => links.map(({ service }) => service)));
   services.delete("links");
-  const label = [providerOf(overlay)?.title ?? "routers", overlayCidr(overlay)].filter((part) => part !== undefined).join(" ");
+  const label = [providerOf(overlay)?.title ?? "routers", overlayCidr(overlay)]
+    .filter((part) => part !== undefined)
+    .join(" ");
   return { overlay: label, services: [...services] };
 }
 

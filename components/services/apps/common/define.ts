@@ -22,7 +22,10 @@ import { footprintOf, levelOf, privilegesOf } from "./footprint.ts";
 import { objectsOf } from "./objects.ts";
 import type { CommonArgs } from "./shapes.ts";
 
-type AsService<Args> = Pick<Service<Args>, "name" | "summary" | "schema" | "traits" | "check" | "generates" | "afterwards">;
+type AsService<Args> = Pick<
+  Service<Args>,
+  "name" | "summary" | "schema" | "traits" | "check" | "generates" | "afterwards"
+>;
 
 /** What makes one app different from another. */
 interface AppDefinition<Args> extends AsService<Args> {
