@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { getAt, imagesToldIn } from "@isthmus/core";
 import { edited, validFleet, writeOut } from "../config/cases.ts";
+import { onHosts } from "./host-ports.ts";
 import { fleetOrRefuse } from "./stack-files.ts";
 
 /** The objects of the fixture `apps` after some replacements, by `INSTANCE/ID`. */
@@ -36,6 +37,14 @@ describe("apps in a plan", function () {
     assert.equal(job(planned({ "key: shopKey": "key: shopKey\n        replicas: 3" })), job(usual));
     for (const name of ["shop", "shop-queue", "shop-scheduler"])
       assert.ok(usual[`shop/deployment-${name}`]?.after?.includes("object/job-migrate"), name);
+  });
+
+  it("are open to people in a node's network, except for Beszel's agent", () => {
+    const services = fleetOrRefuse("config/fixtures/valid/apps").sites.flatMap((site) => site.services);
+    const open = Object.fromEntries(
+      services.flatMap((one) => onHosts(one).map(({ ofPeople }) => [one.instance, ofPeople])),
+    );
+    assert.deepEqual([open["home-assistant"], open["sensor"], open["beszel"]], [true, true, false]);
   });
 
   it("never run two pods on one volume, or two schedulers", () => {
