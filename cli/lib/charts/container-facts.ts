@@ -9,6 +9,8 @@ export interface ContainerFacts {
   readonly ports: readonly {
     readonly name?: string | undefined;
     readonly port: number;
+    /** Default: TCP. */
+    readonly protocol?: string | undefined;
     readonly hostPort?: number | undefined;
   }[];
 }

@@ -115,6 +115,7 @@ function containersOf(spec: Json): readonly ContainerFacts[] {
     ports: listAt(container, "ports").map((port) => ({
       name: textAt(port, "name"),
       port: Number(port["containerPort"]),
+      ...((port["protocol"] ?? "TCP") === "TCP" ? {} : { protocol: textAt(port, "protocol") }),
       ...(typeof port["hostPort"] === "number" ? { hostPort: port["hostPort"] } : {}),
     })),
   });

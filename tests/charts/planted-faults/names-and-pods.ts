@@ -33,6 +33,27 @@ export const faultsInNamesAndPods: readonly PlantedFault[] = [
     /^tls-names minio: no certificate has the name minio-7\.minio-svc\.elsewhere\.svc$/,
   ],
   [
+    "a port of ours that the chart's container has already",
+    "vault",
+    pods(
+      "vault",
+      containers((one) => ({ ...one, ports: [...one.ports, { name: "ours", port: 8202 }] })),
+    ),
+    /^ports-distinct vault: it has port 8202\/TCP twice$/,
+  ],
+  [
+    "a Service with two ports of one name",
+    "vault",
+    (facts) => ({
+      ...facts,
+      services: facts.services.map((one) => ({
+        ...one,
+        ports: [...one.ports, { name: "https", port: 443, targetPort: "8200" }],
+      })),
+    }),
+    /^ports-distinct vault: it has a port named https twice$/,
+  ],
+  [
     "a pod that no footprint states",
     "vault",
     (facts) => ({

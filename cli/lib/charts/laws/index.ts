@@ -9,6 +9,7 @@ import { namesResolve } from "./names-resolve.ts";
 import { podSecurity } from "./pod-security.ts";
 import { podsAsStated } from "./pods-as-stated.ts";
 import { podsStated } from "./pods-stated.ts";
+import { portsDistinct } from "./ports-distinct.ts";
 import { rbacAsStated } from "./rbac-as-stated.ts";
 import { drainFinishes, rolloutFinishes } from "./rollout-finishes.ts";
 import { selectorsSelect } from "./selectors-select.ts";
@@ -23,6 +24,7 @@ export const laws: readonly Law[] = [
   podsAsStated,
   namesResolve,
   selectorsSelect,
+  portsDistinct,
   callersLetIn,
   tlsNames,
   podSecurity,
