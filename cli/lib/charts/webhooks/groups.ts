@@ -29,7 +29,11 @@ const asked: readonly Asked[] = [
   // templates/destination-rbac.yaml
   { group: "linkerd.io", chart: "linkerd-control-plane" },
   { group: "policy.linkerd.io", chart: "linkerd-control-plane" },
-  { group: "gateway.networking.k8s.io", chart: "linkerd-control-plane" },
+  {
+    group: "gateway.networking.k8s.io",
+    chart: "linkerd-control-plane",
+    kinds: ["HTTPRoute", "GRPCRoute", "TLSRoute", "TCPRoute"],
+  },
   // templates/prometheus-operator/admission-webhooks/validatingWebhookConfiguration.yaml
   {
     group: "monitoring.coreos.com",
