@@ -38,7 +38,8 @@ const openMaps: Readonly<Record<string, readonly string[]>> = {
   "linkerd-control-plane": ["deploymentStrategy"],
   // templates/deployment.yaml reads it at the top, where `values.yaml` has it below `exporter`.
   "litmus-core": ["priorityClassName"],
-  traefik: ["service.spec"],
+  // templates/_podtemplate.tpl writes all of `podSecurityContext`.
+  traefik: ["service.spec", "podSecurityContext"],
   // templates/configmap.yaml writes all of `config`.
   "prometheus-blackbox-exporter": ["config.modules"],
   // A list that stands there as a comment, and that templates/storageclass.yaml goes through.

@@ -51,8 +51,14 @@ export class TraefikLab {
     }
   }
 
-  /** @returns what stops it, and what it logged */
-  async start(service: ServicePlan): Promise<{ stop(): Promise<void>; said(): string }> {
+  /**
+   * @param more the pod's variables, and flags that only the test needs
+   * @returns what stops it, and what it logged
+   */
+  async start(
+    service: ServicePlan,
+    more: { environment?: Readonly<Record<string, string>>; flags?: readonly string[] } = {},
+  ): Promise<{ stop(): Promise<void>; said(): string }> {
     const { api, folder } = this.cluster;
     const { account, flags } = await rendered(service);
     const options = service.objects.find(({ manifest }) => manifest.kind === "TLSOption")?.manifest as KubernetesObject;
@@ -66,10 +72,13 @@ export class TraefikLab {
     writeFileSync(kubeconfig, admin.replace(/token: .*/, `token: ${String(getAt(data, "status.token"))}`));
     const local = flags
       .filter((flag) => !tooNew.test(flag) && (withGateway || !flag.includes("kubernetesgateway")))
-      .map((flag) => flag.replace("address=:", `address=${this.address}:`).replace("=10.", "=127."));
+      .map((flag) => flag.replace("address=:", `address=${this.address}:`).replace("=10.", "=127."))
+      // The pod's volume.
+      .map((flag) => flag.replace("=/data/", `=${folder}/`));
     const program = join(installedFolder("traefik"), "bin/traefik");
     const quietAndQuick = ["--global.checkNewVersion=false", "--providers.providersThrottleDuration=100ms"];
-    programs.start("traefik", "env", [`KUBECONFIG=${kubeconfig}`, program, ...local, ...quietAndQuick]);
+    const variables = Object.entries({ ...more.environment, KUBECONFIG: kubeconfig }).map((pair) => pair.join("="));
+    programs.start("traefik", "env", [...variables, program, ...local, ...quietAndQuick, ...(more.flags ?? [])]);
     return {
       said: () => programs.said("traefik"),
       stop: async () => {

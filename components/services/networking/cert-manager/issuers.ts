@@ -8,17 +8,12 @@ import {
 } from "@isthmus/core";
 
 import { statedServer } from "../zones/schema.ts";
+import { directoryOf } from "../zones/acme.ts";
 import { type Args } from "./schema.ts";
 import { httpSolver, solverFor } from "./solvers.ts";
 
 type Context = ServiceContext<Args>;
 type DnsZones = OfferOf<"dnsZones">;
-
-/** https://letsencrypt.org/docs/acme-protocol-updates/ and https://letsencrypt.org/docs/staging-environment/ */
-const letsEncrypt = {
-  production: "https://acme-v02.api.letsencrypt.org/directory",
-  staging: "https://acme-staging-v02.api.letsencrypt.org/directory",
-} as const;
 
 export const publicIssuer = "public";
 export const internalIssuer = "internal";
@@ -74,7 +69,7 @@ export function publicAuthority(context: Context, acme: NonNullable<Args["acme"]
       ? []
       : [{ selector: { dnsZones: acme.http01.zones }, http01: httpSolver(acme.http01.ingress) }]),
   ];
-  const server = acme.server === "production" || acme.server === "staging" ? letsEncrypt[acme.server] : acme.server;
+  const server = directoryOf(acme.server);
   return [
     ...byDns.map(({ holder, data }) => opaqueSecret(context, { ...holder, data })),
     {

@@ -1,16 +1,12 @@
 import { z } from "zod";
-import { isInZone, shapes, urlShape } from "@isthmus/core";
+import { isInZone, shapes } from "@isthmus/core";
+import { acmeAccount } from "../zones/acme.ts";
 import { countStated, statedServer, zoneServers } from "../zones/schema.ts";
 
 const acmeSettings = z
   .strictObject({
-    email: z.email().describe("The e-mail address for messages from the certificate authority about the account."),
-    server: z
-      .union([z.enum(["production", "staging"]), urlShape({ protocol: /^https$/ })])
-      .default("production")
-      .describe(
-        "Let's Encrypt's production or staging service (staging has generous limits, but no browser trusts it), or the https URL of another ACME directory. Default: production.",
-      ),
+    email: acmeAccount.email,
+    server: acmeAccount.server,
     ...zoneServers,
     http01: z
       .strictObject({
@@ -21,13 +17,7 @@ const acmeSettings = z
       .describe(
         "Prove names by HTTP-01: this works with any DNS provider, needs port 80 open, and gives no wildcards.",
       ),
-    nameservers: z
-      .array(z.string().regex(/^[0-9a-f.:[\]]+:\d{1,5}$/, "an IP address with a port, such as 1.1.1.1:53"))
-      .min(1)
-      .default(["1.1.1.1:53", "9.9.9.9:53"])
-      .describe(
-        "Resolvers, as address:port, that are used to check whether the proof is visible. Default: 1.1.1.1:53 and 9.9.9.9:53. The site's own resolver often answers public names with private addresses and would hide it.",
-      ),
+    nameservers: acmeAccount.nameservers,
   })
   .refine(
     ({ cloudflare, route53, rfc2136 }) => countStated([cloudflare, route53, rfc2136]) <= 1,

@@ -7,6 +7,7 @@ import {
   type Workload,
 } from "@isthmus/core";
 import type { z } from "zod";
+import { acmeFlags, acmeSecret, acmeSettings, acmeValues, certificateStore } from "./acme.ts";
 import { check } from "./checks.ts";
 import { dashboard } from "./dashboard.ts";
 import { entryMiddlewares } from "./middlewares.ts";
@@ -16,16 +17,29 @@ import { routeObjects, tlsOptions } from "./routes.ts";
 import { settings, type Context } from "./schema.ts";
 import { proxy } from "./workloads.ts";
 
-const schema = settings.pick({
-  pool: true,
-  address: true,
-  replicas: true,
-  rateLimit: true,
-  authentication: true,
-  allowedSources: true,
-});
+const schema = settings
+  .pick({
+    pool: true,
+    address: true,
+    replicas: true,
+    rateLimit: true,
+    authentication: true,
+    allowedSources: true,
+  })
+  .extend({
+    acme: acmeSettings
+      .optional()
+      .describe(
+        "Traefik itself orders certificates, by DNS-01, for Ingress and IngressRoute objects that name the resolver `letsencrypt`. It keeps them on a volume, and needs `replicas: 1`. Default: off; cert-manager issues certificates for any number of replicas.",
+      ),
+  })
+  .refine(({ acme, replicas }) => acme === undefined || replicas === 1, {
+    path: ["replicas"],
+    error: "`1` while `acme` is set: Traefik keeps its certificates in a file that two pods cannot share",
+  });
 
 type Args = z.infer<typeof schema>;
+type Bundled = Context & { readonly args: Args };
 
 /** Never public: it is the default IngressClass, so any chart's Ingress would be on the internet. */
 const asTraefik = <Given extends ClaimContext<Args>>(context: Given) =>
@@ -38,7 +52,7 @@ export const k3sTraefik = defineService<Args>({
   priority: "system",
   schema,
   broughtByK3s: { disabledBy: "traefik", optIn: true },
-  requires: () => ["certificates"],
+  requires: ({ acme }) => (acme === undefined ? ["certificates"] : ["certificates", "volumes"]),
   claims: (context) => claims(asTraefik(context)),
   provides: ["ingress/private"],
   notAdvised: ["ingress/private"],
@@ -49,19 +63,30 @@ export const k3sTraefik = defineService<Args>({
   dashboard,
   watched: () => ({ namespace: "kube-system", names: "traefik" }),
   charts: () => [],
-  objects: (context) => [config, tlsOptions, routeObjects].flatMap((make) => make(asTraefik(context))),
+  objects: (context) => [secrets, config, tlsOptions, routeObjects].flatMap((make) => make(asTraefik(context))),
 });
 
-/** The chart labels its pods with release and namespace. */
-const workload = (context: Context): Workload => proxy({ ...context, instance: "traefik-kube-system" });
+function workload(context: Bundled): Workload {
+  // The chart labels its pods with release and namespace.
+  const pods = proxy({ ...context, instance: "traefik-kube-system" });
+  if (context.args.acme === undefined) return pods;
+  return {
+    ...pods,
+    uses: [...pods.uses, { capability: "volumes", to: ["start"] }],
+    stores: certificateStore(context.needs),
+  };
+}
+
+const secrets = (context: Bundled): ObjectPlan[] =>
+  context.args.acme === undefined ? [] : [acmeSecret(context, context.args.acme)];
 
 /** The chart's version comes with that of k3s, and its keys for entry points differ between versions: Traefik's own flags do not. */
-function values(context: Context): Values {
-  const { replicas, requests, limits, affinity, tolerations, rollout } = podFragment(
-    workload(context),
-    context.site.name,
-  );
+function values(context: Bundled): Values {
+  const { acme } = context.args;
+  const pods = podFragment(workload(context), context.site.name);
+  const { replicas, requests, limits, affinity, tolerations, rollout } = pods;
   return {
+    ...(acme === undefined ? {} : acmeValues(pods)),
     deployment: { replicas },
     resources: { requests, limits },
     affinity,
@@ -75,17 +100,28 @@ function values(context: Context): Values {
       "--entryPoints.web.http.redirections.entryPoint.scheme=https",
       "--entryPoints.websecure.asDefault=true",
       `--entryPoints.websecure.http.middlewares=${entryMiddlewares(context).join(",")}`,
+      ...(acme === undefined ? [] : acmeFlags(acme)),
     ],
   };
 }
 
-function config(context: Context): ObjectPlan {
+function config(context: Bundled): ObjectPlan {
   const fixed = { byChart: "k3s installs it with the placement that the service itself states" };
+  const stored = context.args.acme === undefined ? {} : { storageSize: fixed, storageClass: fixed };
   return {
     id: "config",
+    after: secrets(context).map(({ id }) => `object/${id}`),
     from: context.from,
     pods: {
-      traefik: { replicas: fixed, requests: fixed, limits: fixed, affinity: fixed, tolerations: fixed, rollout: fixed },
+      traefik: {
+        replicas: fixed,
+        requests: fixed,
+        limits: fixed,
+        affinity: fixed,
+        tolerations: fixed,
+        rollout: fixed,
+        ...stored,
+      },
     },
     manifest: {
       apiVersion: "helm.cattle.io/v1",
