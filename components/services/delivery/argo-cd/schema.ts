@@ -23,7 +23,7 @@ export const schema = z.strictObject({
     .max(5)
     .default(1)
     .describe(
-      "How many of each of its servers run: of its pages, of what reads repositories, and of what makes applications. Default: 1. With 2, its pages stay while a node is down. What applies changes is always one.",
+      "How many of each of its servers run: of its pages, of what reads repositories, and of what makes applications. Default: 1. Its controller and its cache are one pod each in any case, so the loss of a node can still interrupt it.",
     ),
   memory: shapes.bytes
     .default("384Mi")
