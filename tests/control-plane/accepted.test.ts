@@ -9,12 +9,12 @@ import { withHeldLevels } from "../../plan/held-to-levels.ts";
 import type { FleetPlan, SitePlan } from "../../plan/plans.ts";
 import { fleetOrRefuse } from "../../plan/stack-files.ts";
 import { madeUpPlan } from "../../plan/testing.ts";
-import type { Api } from "../kits/control-plane/api.ts";
-import { chartObjects, chartsAreAtHand, podOf, type ChartObject } from "../kits/control-plane/charts.ts";
+import { chartObjects, chartsAreAtHand, type ChartObject } from "../kits/control-plane/charts.ts";
 import { startCluster, type Cluster } from "../kits/control-plane/cluster.ts";
 import { define, definitionsOf, isDefinable } from "../kits/control-plane/crds.ts";
 import { requireControlPlane } from "../kits/control-plane/programs.ts";
 import { registeredObjects } from "../kits/control-plane/registered.ts";
+import { said, saidOfCharts } from "../kits/control-plane/said.ts";
 import { settingsOf } from "../kits/control-plane/site.ts";
 import { afterwards } from "../services/afterwards.ts";
 import { examples, requireAllParts, root, validFixtures } from "./default-stacks.ts";
@@ -67,19 +67,9 @@ describe("what a real API server says of objects", function () {
   for (const { name, plan } of defaults) {
     const which = chartsAreAtHand ? "all that charts make" : "what is kept whole of what charts make";
     it(`takes ${which}, and the pods of it: ${name}`, async () => {
-      const { api } = cluster;
-      const made = await Promise.all(
-        (ofCharts.get(name) ?? []).map(({ object, namespace }) => api.within(object, namespace)),
-      );
-      const beside = [...made, ...(objects.get(name) ?? [])];
-      const pods = beside.flatMap((object) => podOf(object, beside) ?? []);
-      assert.ok(pods.length >= (chartsAreAtHand ? 25 : 6), `${pods.length} pods`);
-      // Namespaces are those of this site, with their levels.
-      assert.deepEqual(await said(api, objects.get(name) ?? []), []);
-      // What admission looks up for a pod.
-      const named = beside.filter(({ kind }) => ["ServiceAccount", "PriorityClass"].includes(kind));
-      for (const one of named) await api.apply(one);
-      assert.deepEqual(await said(api, [...made, ...pods]), [], plan.facts.name);
+      const { told, pods } = await saidOfCharts(cluster.api, ofCharts.get(name) ?? [], objects.get(name) ?? []);
+      assert.ok(pods >= (chartsAreAtHand ? 25 : 6), `${pods} pods`);
+      assert.deepEqual(told, [], plan.facts.name);
     });
   }
 });
@@ -211,28 +201,3 @@ function probesOf(plan: SitePlan): readonly KubernetesObject[] {
   const probes = plan.services.flatMap(({ releases }) => releases.flatMap(({ webhook }) => webhook?.refused ?? []));
   return probes.map((probe) => resolve(probe, readable) as KubernetesObject);
 }
-
-/** Namespaces are made; everything else is asked about alone, so that one site leaves nothing to the next. */
-async function said(api: Api, objects: readonly KubernetesObject[]): Promise<readonly string[]> {
-  const told: string[] = [];
-  for (const object of objects) {
-    const { kind, metadata } = object;
-    const at = `${kind} ${metadata.namespace ?? ""}/${metadata.name}`;
-    try {
-      const { warnings } = await api.apply(object, { dryRun: kind !== "Namespace" });
-      told.push(...warnings.filter((text) => !isKnown(text)).map((text) => `${at}: warning: ${text}`));
-    } catch (error) {
-      told.push(`${at}: ${(error as Error).message}`);
-    }
-  }
-  return told;
-}
-
-/**
- * Namespaces warn of all that is less than `restricted`, whatever they enforce; what only a deployment knows is no certificate yet; and
- * Longhorn's definitions name a format of numbers that texts do not have.
- */
-const isKnown = (warning: string): boolean =>
-  /^would violate PodSecurity|^tls: failed to find any PEM data in certificate input$|^unrecognized format "int64"$/.test(
-    warning,
-  );
