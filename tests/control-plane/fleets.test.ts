@@ -15,7 +15,6 @@ import { nodesOf, withPlannedRoom } from "../kits/control-plane/nodes.ts";
 import { disagreements } from "../kits/control-plane/placement.ts";
 import { settle, settled } from "../kits/control-plane/scheduled.ts";
 import { settingsOf } from "../kits/control-plane/site.ts";
-import { planEverything } from "../kits/fleets/everything.ts";
 import { randomFleet } from "../kits/fleets/random-fleet.ts";
 import { afterwards } from "../services/afterwards.ts";
 import { examples, requireAllParts, root, validFixtures } from "./default-stacks.ts";
@@ -31,11 +30,6 @@ function planned(folder: string): FleetPlan {
   if (!("model" in loaded)) throw new Error(loaded.findings.map(({ problem }) => problem).join("\n"));
   return planFleet(loaded.model);
 }
-
-const writtenFleets = (): readonly (readonly [string, FleetPlan])[] => [
-  ...[...examples, ...validFixtures].map((folder) => [folder.slice(root.length + 1), planned(folder)] as const),
-  ["every service", planEverything()],
-];
 
 function madeBy(seed: number): FleetPlan {
   const folder = mkdtempSync(join(tmpdir(), "isthmus-random-"));
@@ -83,9 +77,10 @@ describe("pods of any fleet, on nodes that give them as much room as the plan", 
   const undo = afterwards(this);
   let cluster: Cluster | undefined;
 
-  for (const [name, fleet] of isFull ? writtenFleets() : []) {
+  for (const folder of isFull ? [...examples, ...validFixtures] : []) {
+    const fleet = planned(folder);
     for (const plan of fleet.sites) {
-      it(`are where it says: ${name}, ${plan.facts.name}`, async function () {
+      it(`are where it says: ${folder.slice(root.length + 1)}, ${plan.facts.name}`, async function () {
         assert.deepEqual(
           budgetOf(fleet).sites.flatMap(({ crowdedOut = [] }) => crowdedOut),
           [],

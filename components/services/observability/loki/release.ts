@@ -24,6 +24,8 @@ export function lokiRelease(context: Context): ReleasePlan {
       serviceAccount: { automountServiceAccountToken: false },
       loki: configuration(context),
       singleBinary: {
+        // By default the volume, and the logs on it, would be deleted with the release, or when somebody scales it to 0.
+        persistence: { enableStatefulSetAutoDeletePVC: false },
         podAnnotations: {
           "prometheus.io/scrape": "true",
           "prometheus.io/port": String(port),

@@ -170,7 +170,13 @@ function grafana(context: MonitoringContext): Values {
     enabled: true,
     ...adminPassword(context),
     ...loginValues(context),
-    persistence: { enabled: true, type: "pvc", accessModes: ["ReadWriteOnce"] },
+    persistence: {
+      enabled: true,
+      type: "pvc",
+      accessModes: ["ReadWriteOnce"],
+      // Otherwise Helm deletes the volume, with people's own dashboards, as soon as Grafana is switched off.
+      annotations: { "helm.sh/resource-policy": "keep" },
+    },
     // A volume is on one node at a time: the old pod goes before the new one comes.
     deploymentStrategy: { type: "Recreate" },
     // The volume's group is set by fsGroup; this would need root.
