@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { getAt, UserError } from "@isthmus/core";
 import { Helm } from "../../cli/lib/charts/helm.ts";
 import { judge } from "../../cli/lib/charts/judge.ts";
-import type { KubernetesObject } from "../../cli/lib/charts/kubernetes.ts";
+import { textsAt, type KubernetesObject } from "../../cli/lib/charts/kubernetes.ts";
 import { laws } from "../../cli/lib/charts/laws/index.ts";
 import { exceptions } from "../../cli/lib/charts/notes.ts";
 import { objectsOfPlan } from "../../cli/lib/charts/own-objects.ts";
@@ -20,6 +20,12 @@ const sources = process.env["ISTHMUS_CHART_SOURCES"];
 const hasVolume = (object: KubernetesObject): boolean =>
   object.kind === "PersistentVolumeClaim" ||
   ["spec.volumeClaimTemplates.0", "spec.storage"].some((path) => getAt(object, path) !== undefined);
+
+/** Helm or Kubernetes would delete a volume together with its release, which nothing protects. */
+const losesVolume = ({ kind, metadata, spec }: KubernetesObject): boolean =>
+  kind === "PersistentVolumeClaim"
+    ? textsAt(metadata, "annotations")["helm.sh/resource-policy"] !== "keep"
+    : getAt(spec, "persistentVolumeClaimRetentionPolicy.whenDeleted") === "Delete";
 
 /** `undefined`: preview refuses it, as others need the service. */
 function planWithout(instance: string): FleetPlan | undefined {
@@ -44,6 +50,15 @@ if (process.env["ISTHMUS_FULL"] === "1" && sources !== undefined) {
         assert.deepEqual(judge(renderedSite(plan, known), laws, exceptions).breaches, []);
       });
     }
+
+    it("have no volume that goes with its release", async () => {
+      const objects = [...(await renderer.objectsOf(siteA)).values()].flat();
+      assert.ok(objects.some(({ kind }) => kind === "PersistentVolumeClaim"));
+      assert.deepEqual(
+        objects.filter(losesVolume).map(({ metadata }) => metadata.name),
+        [],
+      );
+    });
 
     describe("without one service", () => {
       let registered: readonly Recorded[];

@@ -10,6 +10,12 @@ import { settingsOf } from "../kits/control-plane/site.ts";
 import { planEverything } from "../kits/fleets/everything.ts";
 import { requireAllParts, root } from "./default-stacks.ts";
 
+/** k3s brings it: https://docs.k3s.io/advanced#nvidia-container-runtime */
+const nvidia = { apiVersion: "node.k8s.io/v1", kind: "RuntimeClass", metadata: { name: "nvidia" }, handler: "nvidia" };
+
+/** Charts are rendered for the site's Kubernetes, 1.35, which has this field. The API server here is 1.34. */
+const tooNew = /^CSIDriver .*serviceAccountTokenInSecrets: field not declared/;
+
 if (process.env["ISTHMUS_FULL"] === "1" && chartsAreAtHand) {
   describe("a real API server, asked about a site with every service", function () {
     this.timeout(900_000);
@@ -28,9 +34,13 @@ if (process.env["ISTHMUS_FULL"] === "1" && chartsAreAtHand) {
         const cluster = await startCluster(files, settingsOf(plan));
         try {
           await define(cluster.api, [...brought, ...others]);
+          await cluster.api.apply(nvidia);
           const rest = ofCharts.filter(({ object }) => !brought.includes(object));
           const { told, pods } = await saidOfCharts(cluster.api, rest, own);
-          assert.deepEqual(told, []);
+          assert.deepEqual(
+            told.filter((one) => !tooNew.test(one)),
+            [],
+          );
           assert.ok(pods >= 80, `${pods} pods`);
         } finally {
           await cluster.stop();

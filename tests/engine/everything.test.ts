@@ -66,15 +66,13 @@ whenFull("two sites with every service", function () {
     assert.deepEqual(leaving.flatMap(thingsIn), []);
   });
 
-  it("refuse to remove services with data, and keep their volumes and releases even without a preview", async () => {
-    const kept = () =>
-      ["immich", "loki", "tempo"].flatMap(thingsIn).filter((one) => /Release|PersistentVolumeClaim/.test(one));
-    const before = kept();
-    assert.ok(before.length >= 3, before.join());
+  it("refuse to remove services with data, before anything is deleted", async () => {
+    const before = sites.thingsOf("site-a");
     remove("immich", "loki", "tempo", "alloy");
-    const run = await sites.a.up();
+    const run = await sites.a.up({ preview: true });
     assert.notEqual(run.exitCode, 0);
-    assert.match(run.errors.join("\n"), /protected/);
-    assert.deepEqual(kept(), before);
+    for (const name of ["immich-deployment-immich", "loki-namespace", "tempo-namespace"])
+      assert.match(run.errors.join("\n"), new RegExp(`::${name}" cannot be deleted`));
+    assert.deepEqual(sites.thingsOf("site-a"), before);
   });
 });
