@@ -4,14 +4,12 @@ import { manifestsOf } from "../../cli/lib/charts/k3s-objects.ts";
 import { chartObjects, chartsAreAtHand } from "../kits/control-plane/charts.ts";
 import { startCluster } from "../kits/control-plane/cluster.ts";
 import { define, definitionsOf } from "../kits/control-plane/crds.ts";
+import { plugGraphicsCards } from "../kits/control-plane/devices.ts";
 import { registeredObjects } from "../kits/control-plane/registered.ts";
 import { saidOfCharts } from "../kits/control-plane/said.ts";
 import { settingsOf } from "../kits/control-plane/site.ts";
 import { planEverything } from "../kits/fleets/everything.ts";
 import { requireAllParts, root } from "./default-stacks.ts";
-
-/** k3s brings it: https://docs.k3s.io/advanced#nvidia-container-runtime */
-const nvidia = { apiVersion: "node.k8s.io/v1", kind: "RuntimeClass", metadata: { name: "nvidia" }, handler: "nvidia" };
 
 /** Charts are rendered for the site's Kubernetes, 1.35, which has this field. The API server here is 1.34. */
 const tooNew = /^CSIDriver .*serviceAccountTokenInSecrets: field not declared/;
@@ -34,7 +32,7 @@ if (process.env["ISTHMUS_FULL"] === "1" && chartsAreAtHand) {
         const cluster = await startCluster(files, settingsOf(plan));
         try {
           await define(cluster.api, [...brought, ...others]);
-          await cluster.api.apply(nvidia);
+          await plugGraphicsCards(cluster.api);
           const rest = ofCharts.filter(({ object }) => !brought.includes(object));
           const { told, pods } = await saidOfCharts(cluster.api, rest, own);
           assert.deepEqual(

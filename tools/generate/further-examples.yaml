@@ -159,6 +159,13 @@ services:
     address: 10.0.20.210
     rateLimit: { average: 50, burst: 100 }
     authentication: { forwardTo: "https://login.example.org/verify" }
+    acme:
+      email: me@example.com
+      server: staging
+      nameservers: ["1.1.1.1:53"]
+      cloudflare: { token: cloudflareToken }
+      route53: { accessKeyId: dnsKeyId, secretAccessKey: dnsKey }
+      rfc2136: { server: 10.0.20.2, port: 5353, key: { name: site-a, secret: tsigKey } }
   traefik:
     replicas: 3
     allowedSources: [10.0.0.0/8]
