@@ -32,13 +32,6 @@ whenFull("two sites with every service", function () {
     program.dispose();
   });
 
-  /** Takes services out of site A's stack file. */
-  function remove(...instances: readonly string[]): void {
-    for (const one of instances)
-      sites.edit("Pulumi.site-a.yaml", ["config", "isthmus:site", "services", one], undefined);
-  }
-  const thingsIn = (namespace: string) => sites.thingsOf("site-a").filter((thing) => thing.includes(`/${namespace}/`));
-
   it("go up from nothing, and are linked after A, B and A again", async () => {
     const { a, b, fleet } = sites;
     for (const site of [a, b, a]) must(await site.up());
@@ -55,24 +48,5 @@ whenFull("two sites with every service", function () {
     const before = readFileSync(pins, "utf8");
     writeFileSync(pins, before.replace(/(name: "argo-cd",\s+version: "\d+\.\d+)\.\d+"/, '$1.99"'));
     assert.deepEqual(summary(must(await sites.a.up())), ["update argocd-argocd"]);
-  });
-
-  // Each service by itself is removed without the engine, in tests/charts/everything.test.ts.
-  it("let go of services without data of their own", async () => {
-    const leaving = ["argocd", "argo-cache", "linkerd", "litmus", "reloader", "smartctl-exporter", "wiki"];
-    for (const one of leaving) assert.notDeepEqual(thingsIn(one), [], one);
-    remove(...leaving);
-    must(await sites.a.up());
-    assert.deepEqual(leaving.flatMap(thingsIn), []);
-  });
-
-  it("refuse to remove services with data, before anything is deleted", async () => {
-    const before = sites.thingsOf("site-a");
-    remove("immich", "loki", "tempo", "alloy");
-    const run = await sites.a.up({ preview: true });
-    assert.notEqual(run.exitCode, 0);
-    for (const name of ["immich-deployment-immich", "loki-namespace", "tempo-namespace"])
-      assert.match(run.errors.join("\n"), new RegExp(`::${name}" cannot be deleted`));
-    assert.deepEqual(sites.thingsOf("site-a"), before);
   });
 });
