@@ -75,11 +75,11 @@ whenFull("ACME in the pod of k3s' Traefik", function () {
       ({ facts }) => facts.name === "cabin",
     )!;
     service = services.find(({ instance }) => instance === "with-acme")!;
-    cluster = await startCluster(requireAllParts(this), { serviceCidr: "10.43.0.0/16" });
-    undo(() => cluster.stop());
     const backend = createServer((_, response) => response.end());
     await once(backend.listen(0, "127.0.0.1"), "listening");
     undo(() => backend.close());
+    cluster = await startCluster(requireAllParts(this), { serviceCidr: "10.43.0.0/16" });
+    undo(() => cluster.stop());
     lab = new TraefikLab(cluster, (backend.address() as AddressInfo).port);
     await lab.deploy(services);
     await cluster.api.apply(ingress);
