@@ -9,7 +9,7 @@ import { findSnapshot, takeSnapshot } from "../../../cli/lib/cluster/snapshots.t
 import { until } from "../../kits/lab/hosts.ts";
 import { aServer, assertConverged, starts, write, written } from "../../kits/site/cluster-state.ts";
 import { deployed } from "./deployed.ts";
-import { goneTooEarly, often, seldom } from "./taken-snapshots.ts";
+import { goneTooEarly, ofFormerClusters, often, scheduledName, seldom } from "./taken-snapshots.ts";
 import { ObjectStore } from "../../kits/site/object-store.ts";
 import { requireScenarios } from "../../kits/site/requirements.ts";
 import { clusterName, TestSite, versions } from "../../kits/site/test-site.ts";
@@ -213,14 +213,16 @@ describe("a cluster that keeps its snapshots in an object store", function () {
   });
 
   it("takes snapshots by schedule, and keeps as many on each disk and in the store as declared", async () => {
+    const own = await scheduledName(aServer(site));
+    const former = await ofFormerClusters(await deployed(site));
     site.set({ snapshots: snapshots(often) });
     await site.goesUp();
-    const ofSchedule = (names: readonly string[]) => names.filter((name) => name.startsWith("etcd-snapshot-"));
+    const ofSchedule = (names: readonly string[]) => names.filter((name) => name.startsWith(own));
     const seen = new Map<string, number>();
     await until(
       "more were taken than are kept",
       () => {
-        for (const [name, arrived] of store.arrivals(folder, "etcd-snapshot-")) seen.set(name, arrived);
+        for (const [name, arrived] of store.arrivals(folder, own)) seen.set(name, arrived);
         return Promise.resolve(seen.size >= 9);
       },
       { timeoutMs: 90_000 },
@@ -228,7 +230,7 @@ describe("a cluster that keeps its snapshots in an object store", function () {
     // One too many is there between its being taken and the next being let go of.
     let kept: ReadonlyMap<string, number> = new Map();
     await until("the store has four", () => {
-      kept = store.arrivals(folder, "etcd-snapshot-");
+      kept = store.arrivals(folder, own);
       return Promise.resolve(kept.size === 4);
     });
     assert.deepEqual(goneTooEarly(seen, kept), []);
@@ -240,6 +242,8 @@ describe("a cluster that keeps its snapshots in an object store", function () {
     }
     // Those on demand have other names, and stay.
     assert.ok(store.names(folder).some((name) => name.startsWith("keep-")));
+    // So do those of clusters that had this folder before.
+    for (const name of former) assert.equal((await findSnapshot(await deployed(site), name)).name, name);
   });
 
   it("tells by `status` that k3s cannot bring a snapshot to the store, and why, until it can again", async () => {
@@ -256,7 +260,7 @@ describe("a cluster that keeps its snapshots in an object store", function () {
     assert.ok((ages?.disk ?? Infinity) < 120 && (ages?.store ?? Infinity) < 120);
     await store.stop();
     const said =
-      /snapshot etcd-snapshot-server-\d-\d+ could not be brought to the object store, 0 min ago: .*failed to test for existence of bucket/;
+      /snapshot etcd-snapshot-[0-9a-f]{8}-server-\d-\d+ could not be brought to the object store, 0 min ago: .*failed to test for existence of bucket/;
     await until("it is told", async () => said.test(await drift()), { timeoutMs: 60_000 });
     await store.start();
     await until("it was made good", async () => (await drift()) === "", { timeoutMs: 60_000 });

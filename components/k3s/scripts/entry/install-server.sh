@@ -138,6 +138,7 @@ put "$K3S_ETC/token" 0600 "$(join_token)"
 clear_next_token
 put "$K3S_ETC/agent-token" 0600 "$AGENT_TOKEN"
 put_or_remove "$K3S_ETC/config.yaml.d/20-snapshots.yaml" "$SNAPSHOT_STORE"
+name_snapshots
 step 'find the cluster'
 choose_cluster
 # Before the Plans name the new version: a cluster that is restored from it is not upgraded again.

@@ -19,6 +19,7 @@ write_configuration "$WANTED"
 put "$K3S_ETC/agent-token" 0600 "$AGENT_TOKEN"
 clear_next_token
 put_or_remove "$K3S_ETC/config.yaml.d/20-snapshots.yaml" "$SNAPSHOT_STORE"
+name_snapshots
 put "$JOIN" 0600 $'cluster-init: true\n'
 step 'install k3s'
 install_binary
