@@ -94,10 +94,11 @@ describe("apps in a plan", function () {
     ]);
   });
 
+  const store =
+    'offsite: { endpoint: "https://s3.example.com", region: eu, bucket: backups, accessKey: a, secretKey: b }';
+
   it("are restored before anything writes, without what can be downloaded again", () => {
     const backup = "\n        backup: { restic: { password: backupPassword } }";
-    const store =
-      'offsite: { endpoint: "https://s3.example.com", region: eu, bucket: backups, accessKey: a, secretKey: b }';
     const objects = planned({
       "metallb: {}": `metallb: {}\n      ${store}`,
       ...Object.fromEntries(["key: shopKey", "folder: Library }", "discovery: true"].map((at) => [at, at + backup])),
@@ -109,6 +110,19 @@ describe("apps in a plan", function () {
     assert.deepEqual(JSON.stringify(objects["immich/restic-immich-backup"]).match(/(?<="claimName":")\w+/g), [
       "library",
     ]);
+  });
+
+  it("get their MySQL database back from its server's dumps, unless their own backup has it", () => {
+    const fromDumps = (backup: string) => {
+      const objects = planned({
+        "mariadb: { backup: { none: this site is only for trying apps } }": `mariadb: {}\n      ${store}`,
+        "key: shopKey": `key: shopKey\n        ${backup}`,
+      });
+      return getAt(objects["mariadb/first-start"], "manifest.stringData.databases");
+    };
+    assert.equal(fromDumps(""), "shop");
+    assert.equal(fromDumps("backup: { restic: { password: backupPassword } }"), "");
+    assert.equal(fromDumps("backup: { restic: { password: backupPassword }, except: { database: dumped } }"), "shop");
   });
 
   it("share a port number on a node between TCP and UDP", () => {

@@ -8,6 +8,7 @@ import { exportsOf } from "./exports.ts";
 import { everyLine, type KeptLines } from "./kept-lines.ts";
 import { firewallToRemember } from "./forgotten-firewall.ts";
 import type { KnownValues } from "./known-values.ts";
+import { newVaults } from "./new-vaults.ts";
 import type { Peer } from "./peers.ts";
 import { vmsToRemember } from "./replacements.ts";
 import { resolve } from "./resolve.ts";
@@ -61,7 +62,7 @@ export function outputsOf(plan: SitePlan, built: Built): SiteOutputs {
     clusterAccess: cluster.access,
     clusterUpkeep: cluster.upkeep,
     ...(joined === undefined ? {} : { overlayMembers: joined.members.members }),
-    unsealKeys: pulumi.secret(pulumi.all(keys).apply((now) => everyLine(keysBefore, now))),
+    unsealKeys: pulumi.secret(pulumi.all(keys).apply((now) => unsealKeys(keysBefore, now))),
     databaseArchives: archivesNow(plan, values).apply((now) => everyLine(archivesBefore, now)),
     vms: vmsToRemember(plan),
     ...firewallToRemember(plan),
@@ -78,6 +79,11 @@ export function outputsOf(plan: SitePlan, built: Built): SiteOutputs {
     peers: Object.fromEntries(known.map((peer) => [peer.site, peer.values])),
     peerSecrets: pulumi.secret(Object.fromEntries(known.map((peer) => [peer.site, peer.secrets]))),
   };
+}
+
+function unsealKeys(before: KeptLines, now: KeptLines): KeptLines {
+  for (const notice of newVaults(before, now)) void pulumi.log.warn(notice);
+  return everyLine(before, now);
 }
 
 /** By cluster; one without a place to archive to has none yet. */

@@ -10,6 +10,8 @@ interface ClaimFor<Name extends ClaimableName> {
   readonly at?: string | undefined;
   /** Whom it is made for, where a provider passes on what was claimed of it. Default: whose claim it is. */
   readonly for?: { readonly instance: string; readonly namespace: string } | undefined;
+  /** The service restores this database from a backup of its own, and needs it empty after a loss. */
+  readonly restoredByOwner?: true | undefined;
   /** Where it stands in the stack files. */
   readonly from: SourcePath;
 }

@@ -41,8 +41,12 @@ export interface StoreAccess {
 
 const variable = (name: string, value: string) => ({ name, value });
 
-/** What a container with rclone needs to know the store as `store:`, and the volumes of its pod for that. */
-export function storeClient({ store, secret }: StoreAccess) {
+/**
+ * What a container with rclone needs to know the store as `store:`, and the volumes of its pod for that. `optional`: the pod
+ * also starts while the Secret is not there yet.
+ */
+export function storeClient({ store, secret, optional }: StoreAccess & { readonly optional?: boolean }) {
+  const mayLack = optional === true ? { optional } : {};
   const ca = store.ca === undefined ? [] : [{ key: "ca.crt", path: "ca.crt" }];
   return {
     env: [
@@ -51,14 +55,17 @@ export function storeClient({ store, secret }: StoreAccess) {
       variable("RCLONE_S3_NO_CHECK_BUCKET", "true"),
       ...ca.map(() => variable("RCLONE_CA_CERT", "/store/ca.crt")),
     ],
-    envFrom: [{ secretRef: { name: secret } }],
+    envFrom: [{ secretRef: { name: secret, ...mayLack } }],
     volumeMounts: [
       { name: "scratch", mountPath: "/tmp" },
       ...ca.map(() => ({ name: "store", mountPath: "/store", readOnly: true })),
     ],
     volumes: [
       { name: "scratch", emptyDir: { sizeLimit: "16Mi" } },
-      ...ca.map((item) => ({ name: "store", secret: { secretName: secret, defaultMode: 0o440, items: [item] } })),
+      ...ca.map((item) => ({
+        name: "store",
+        secret: { secretName: secret, defaultMode: 0o440, items: [item], ...mayLack },
+      })),
     ],
   };
 }

@@ -80,7 +80,8 @@ vault:
     A Vault at each site. Of five voters three are at site A: without them nobody leads, and site B could not read either.
 vault-witness:
   says: the fifth voter at a third place
-  waits-for: one Vault over both sites
+  waits-for: >-
+    one Vault over both sites. Here each site has its own, which [gains nothing from a voter elsewhere](../../docs/decisions/0050-the-witness-is-a-watchdog.md).
 vault-unseal:
   says: unsealed by another Vault
   shows: >-

@@ -6,6 +6,8 @@ import { inOrder } from "../kits/in-order.ts";
 import { until } from "../kits/lab/command.ts";
 import { PodLab } from "../kits/pods/lab.ts";
 import { afterwards } from "./afterwards.ts";
+import { installMissing } from "./installed.ts";
+import { afterLosingItsVolume } from "./mariadb-lost-volume.ts";
 import { MariadbPods, whole } from "./mariadb-pods.ts";
 import { RestoreTestPod } from "./restore-test-pod.ts";
 import { packagesMissing, podProgramsMissing, requireAll } from "./programs.ts";
@@ -20,10 +22,10 @@ describe("MariaDB with what a homelab renders for it", function () {
 
   before(async function () {
     const programs = packagesMissing({ mariadbd: "mariadb-server", rclone: "rclone", busybox: "busybox" });
-    requireAll(this, [...podProgramsMissing(), ...programs]);
+    requireAll(this, [...podProgramsMissing(), ...programs, ...installMissing("minio")]);
     lab = await PodLab.create();
     later(() => lab.remove());
-    pods = await MariadbPods.create(lab);
+    pods = await MariadbPods.create(lab, later);
     await pods.job.start();
   });
 
@@ -32,7 +34,7 @@ describe("MariaDB with what a homelab renders for it", function () {
     const data = pods.server.volume("data");
     await until("it has begun", () => readdirSync(data).includes("mysql.new"));
     await pods.server.kill();
-    assert.deepEqual(readdirSync(data), ["mysql.new", "scratch"]);
+    assert.deepEqual(readdirSync(data), ["lost", "mysql.new", "scratch"]);
     const kept = pods.kept();
     await pods.server.start();
     await kept;
@@ -236,6 +238,8 @@ describe("MariaDB with what a homelab renders for it", function () {
     await handOver();
     await test.passes(/is restored, with every row/);
   });
+
+  afterLosingItsVolume(() => pods);
 
   const dumps = (): readonly string[] => readdirSync(pods.job.volume("files")).sort();
 });

@@ -13,7 +13,7 @@ function written(variables: Readonly<Record<string, string>>, ...folders: readon
     for (const folder of folders) mkdirSync(join(data, "server/db", folder), { recursive: true });
     const env = { PATH: process.env["PATH"], K3S_DATA: data, K3S_ETC: data, OLDER_TOKENS: "", ...variables };
     const text = `set -euo pipefail\nput() { printf %s "$3"; }\n${script}\nname_snapshots`;
-    return execFileSync("bash", ["-c", text], { env, encoding: "utf8" });
+    return execFileSync("bash", ["--norc", "-c", text], { env, encoding: "utf8" });
   } finally {
     rmSync(data, { recursive: true });
   }

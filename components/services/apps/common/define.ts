@@ -89,7 +89,8 @@ function appOf<Args extends CommonArgs>(definition: AppDefinition<Args>, context
 
 function claimsOf<Args extends CommonArgs>(definition: AppDefinition<Args>, context: ClaimContext<Args>): Claim[] {
   const { instance, args, from } = context;
-  const written = claimsWritten({ ...context, args: { ...ownDefaults, claims: definition.claims?.(context) ?? {} } });
+  const asOwn = { ...ownDefaults, claims: definition.claims?.(context) ?? {}, backup: args.backup };
+  const written = claimsWritten({ ...context, args: asOwn });
   const claims = "claims" in args ? written : written.map((claim) => ({ ...claim, from }));
   for (const [name, { folder, at }] of Object.entries(definition.volumes?.(args) ?? {})) {
     if (folder !== undefined)

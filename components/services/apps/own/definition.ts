@@ -97,10 +97,16 @@ export const own = defineService<OwnArgs>({
 });
 
 export const claimsWritten = ({ instance, args, from }: Pick<OwnContext, "instance" | "args" | "from">): Claim[] =>
-  writtenClaims(args).map(
-    ({ name, capability, ask }) =>
-      ({ capability, id: `${instance}-${name}`, ask, from: below(from, "claims", name, capability) }) as Claim,
-  );
+  writtenClaims(args).map(({ name, capability, ask }) => {
+    const claim = {
+      capability,
+      id: `${instance}-${name}`,
+      ask,
+      from: below(from, "claims", name, capability),
+    } as Claim;
+    const backup = capability === "mysql" ? resticOf(args) : undefined;
+    return backup === undefined || backup.except[name] !== undefined ? claim : { ...claim, restoredByOwner: true };
+  });
 
 /** Somebody has to open what its manifests hold sealed. */
 const sealed = ({ instance, files, from }: Pick<OwnContext, "instance" | "files" | "from">): Claim[] =>

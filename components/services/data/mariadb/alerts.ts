@@ -9,7 +9,7 @@ export const alerts: readonly Alert[] = [
     annotations: {
       summary: "{{ $labels.statefulset }} does not serve",
       description:
-        "Its databases cannot be reached. It says why: kubectl -n {{ $labels.namespace }} logs {{ $labels.statefulset }}-0 -c mariadb",
+        "Its databases cannot be reached. It says why: kubectl -n {{ $labels.namespace }} logs {{ $labels.statefulset }}-0 -c mariadb, or -c fetch-dumps while the pod is initialising",
       runbook_url: "docs/guide/alerts.md#mariadb",
     },
   },

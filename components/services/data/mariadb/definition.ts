@@ -7,12 +7,14 @@ import {
   servingCertificate,
   together,
   type Footprint,
+  type Generated,
   type Workload,
 } from "@isthmus/core";
 import { dashboard } from "./dashboard.ts";
 import { alerts } from "./alerts.ts";
 import { checkDatabases, grantDatabase, ownersPasswords, ownersSecret } from "./databases.ts";
 import { dumpObjects, dumpPods, dumpsAccount, dumpsBackup } from "./dumps.ts";
+import { lostVolume } from "./lost-volume.ts";
 import { mariadbNames, serverOf } from "./names.ts";
 import { exporter, keeper, labelsOf, serverObjects } from "./pods.ts";
 import { restoreTest, restoreTestPods } from "./restore-test.ts";
@@ -42,12 +44,12 @@ export const mariadb = defineService<Args>({
     ]),
   ],
   grants: (context) => ({ mysql: (claim) => grantDatabase(context, claim) }),
-  generates: (context) =>
-    [...ownersPasswords(context), ...[dumpsAccount(context)].filter((name) => name !== undefined)].map((name) => ({
-      name,
-      kind: "password",
-      length: 32,
-    })),
+  generates: (context) => [
+    ...[...ownersPasswords(context), dumpsAccount(context)].flatMap((name): Generated[] =>
+      name === undefined ? [] : [{ name, kind: "password", length: 32 }],
+    ),
+    ...(lostVolume(context)?.generates ?? []),
+  ],
   footprint: (context): Footprint => ({
     workloads: [server(context)],
     podSecurity: "restricted",

@@ -24,13 +24,17 @@ interface Dumps {
   readonly store: BackupStoreOffer;
   readonly at: string;
   readonly keep: `${number}d`;
+  readonly startEmptyUntil?: string | undefined;
 }
 
 /** Undefined: nobody dumps, as a person decided that, or there is no store. */
-function dumpsOf({ args: { backup }, needs }: Pick<Context, "args" | "needs">): Dumps | undefined {
+export function dumpsOf({ args: { backup }, needs }: Pick<Context, "args" | "needs">): Dumps | undefined {
   const store = needs.find("backupStore");
   return store === undefined || "none" in backup ? undefined : { ...backup, store };
 }
+
+/** In the store's bucket. */
+export const dumpsFolder = ({ instance }: Pick<Context, "instance">): string => `mariadb/${instance}`;
 
 export function dumpsBackup(context: Pick<Context, "args" | "needs">): Backup {
   const { backup } = context.args;
@@ -99,7 +103,7 @@ function uploadOf(context: Context, { store, keep }: Dumps): StoreUpload {
     bring: {
       image: images.rclone,
       script: script("store-dumps"),
-      folder: `mariadb/${instance}`,
+      folder: dumpsFolder(context),
       keepDays: Number.parseInt(keep, 10),
     },
     files: { name: "files", mountPath: "/files", sizeLimit: args.size },

@@ -40,7 +40,7 @@ describe("mariadb", () => {
     assert.equal(owners?.metadata.name, "mysql-mariadb-owners");
     assert.deepEqual(owners["stringData"], { shop_1: { $generated: "mysql-db-shop_1", part: "password" } });
     const generated = mariadb.generates?.(contextWith()).map(({ name }) => name);
-    assert.deepEqual(generated, ["mysql-db-shop_1", "mysql-mariadb-dumps"]);
+    assert.deepEqual(generated, ["mysql-db-shop_1", "mysql-mariadb-dumps", "mysql-mariadb-dumps-first-deployed"]);
   });
 
   it("restarts nothing where something else is claimed, or a password changes", () => {
@@ -81,6 +81,15 @@ describe("mariadb", () => {
     assert.deepEqual(backupWith(without), { none: "the site has no backup store", lacking: true });
     assert.deepEqual([...objectsOf(without).keys()], ["certificate", "owners", "restore", "server", "service"]);
     assert.deepEqual(backupWith({ args: { backup: { none: "a copy" } } }), { none: "a copy" });
+  });
+
+  it("is deployed before the site with its store is linked, and told until when it may start empty", () => {
+    const objects = objectsOf({ args: { backup: { startEmptyUntil: "2026-11-30" } } });
+    assert.deepEqual(getAt(objects.get("server"), "spec.template.spec.initContainers.0.envFrom"), [
+      { secretRef: { name: "mysql-mariadb-dump-store", optional: true } },
+    ]);
+    assert.doesNotMatch(JSON.stringify([objects.get("server"), objects.get("first-start")]), /\$peer/);
+    assert.equal(getAt(objects.get("first-start"), "stringData.start-empty-until"), "2026-11-30T23:59:59Z");
   });
 
   it("refuses a database that somebody else has, the server itself among them", () => {

@@ -12,6 +12,9 @@ export function mariadbNames(instance: string) {
     store: `${full}-dump-store`,
     test: `${full}-restore-test`,
     restore: `${full}-restore`,
+    firstStart: `${full}-first-start`,
+    /** In the stack's state, where neither a lost cluster nor an emptied bucket removes it. */
+    firstDeployed: `${full}-dumps-first-deployed`,
   } as const;
 }
 

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { confined, without, type Manifest, type ObjectPlan, type PodPlaces } from "@isthmus/core";
 import { images } from "../pins.ts";
 import { dumpsAccount } from "./dumps.ts";
+import { lostVolume } from "./lost-volume.ts";
 import { mariadbNames } from "./names.ts";
 import type { Context } from "./schema.ts";
 import { podSecurity } from "./security.ts";
@@ -50,8 +51,10 @@ export function serverObjects(context: Context): ObjectPlan[] {
     data: { "restore.sh": script("restore") },
   };
   const account = dumpsAccount(context);
+  const lost = lostVolume(context);
   return [
     { id: "restore", manifest: restore, from },
+    ...(lost?.objects ?? []),
     {
       id: "server",
       from,
@@ -60,6 +63,7 @@ export function serverObjects(context: Context): ObjectPlan[] {
         "object/owners",
         "object/restore",
         ...(account === undefined ? [] : ["object/dumps-account"]),
+        ...(lost?.after ?? []),
       ],
       pods: { server: serverPlaces },
       manifest: statefulSet(context),
@@ -104,6 +108,7 @@ function podOf(context: Context) {
   const { instance, args } = context;
   const names = mariadbNames(instance);
   const account = dumpsAccount(context);
+  const lost = lostVolume(context);
   const data = { name: "data", mountPath: "/data" };
   const run = { name: "run", mountPath: "/run/mysqld" };
   const tls = { name: "tls", mountPath: "/tls", readOnly: true };
@@ -112,12 +117,14 @@ function podOf(context: Context) {
     securityContext: podSecurity,
     // It writes what it has in memory before it ends.
     terminationGracePeriodSeconds: 120,
+    ...(lost && { initContainers: [lost.initContainer] }),
     containers: [
       {
         name: "mariadb",
         image: images.mariadb,
         command: ["/bin/bash", "-c", script("start"), "start"],
         args: [...serverSettings(args.memory)],
+        ...(lost && { env: [{ name: "FETCHES_DUMPS", value: "true" }] }),
         ports: [{ name: "mysql", containerPort: 3306 }],
         readinessProbe: {
           exec: { command: ["mariadb-admin", "--no-defaults", `--socket=${socket}`, "ping"] },
@@ -167,6 +174,7 @@ function podOf(context: Context) {
       { name: "owners", secret: { secretName: names.owners, defaultMode: 0o440 } },
       { name: "restore", configMap: { name: names.restore, defaultMode: 0o555 } },
       ...(account === undefined ? [] : [{ name: "dumps", secret: { secretName: account, defaultMode: 0o440 } }]),
+      ...(lost?.volumes ?? []),
     ],
   };
 }

@@ -9,6 +9,7 @@ import {
   type ObjectPlan,
 } from "@isthmus/core";
 import { images } from "../pins.ts";
+import { dumpsFolder } from "./dumps.ts";
 import { mariadbNames } from "./names.ts";
 import { testOf, type Context } from "./schema.ts";
 import { podSecurity } from "./security.ts";
@@ -32,7 +33,7 @@ export function restoreTest({ instance, namespace, args, needs, claimed, from }:
     {
       store,
       secret: names.store,
-      fetch: { image: images.rclone, folder: `mariadb/${instance}`, sets, maxAgeSeconds: overdueAfter("@daily") },
+      fetch: { image: images.rclone, folder: dumpsFolder({ instance }), sets, maxAgeSeconds: overdueAfter("@daily") },
       steps: [{ name: "restore", image: images.mariadb, command: ["/bin/bash", "-c", script] }],
       // The dumps, one database, and its rows while they are sorted.
       sizeLimit: `${3 * toMebibytes(args.size)}Mi`,

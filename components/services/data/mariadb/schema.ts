@@ -5,6 +5,12 @@ const backup = z.union([
   z.strictObject({
     at: shapes.timeOfDay.default("02:00").describe("When every database is dumped each day, in UTC. Default: 02:00."),
     keep: shapes.days.default("30d").describe("For how long each dump is kept, in days. Default: 30d."),
+    startEmptyUntil: z.iso
+      .date('a day in quotes, such as "2026-11-30"')
+      .optional()
+      .describe(
+        "Lets the server start on an empty volume until the end of this day, in UTC, although the store does not answer or has no dumps. Default: it waits, unless the store has none and the server was first deployed in the last 6 hours.",
+      ),
     test: restoreTestShape
       .optional()
       .describe(

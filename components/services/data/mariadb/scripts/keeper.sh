@@ -15,6 +15,25 @@ pattern() {
   quoted "${name//%/\\%}"
 }
 
+# Loads what fetch-lost.sh brought. Fails as long as the owner has to stay out.
+restore_lost() { # restore_lost DATABASE
+  local dump=/data/lost/$1.sql.gz failed=/data/lost/$1.failed drop owners
+  [ -e "$dump" ] || [ -e "$failed" ] || return 0
+  # Whatever an owner may have written is never loaded over.
+  owners=$(server --execute="SELECT COUNT(*) FROM mysql.global_priv WHERE user = '$1'") || return 1
+  [ "$owners" = 0 ] || return 0
+  if [ -e "$dump" ]; then
+    drop="DROP DATABASE IF EXISTS $(quoted "$1")"
+    server --execute="$drop" || return 1
+    /restore/restore.sh "$1" <"$dump" && return 0
+    # Half a database must not be dumped. If the server is gone, the dump is not at fault, and is tried again.
+    server --execute="$drop" || return 1
+    mv "$dump" "$failed"
+  fi
+  echo "the last dump of $1 does not load, so its owner stays out: restore an older one, or delete $failed to start empty" >&2
+  return 1
+}
+
 keep_owner() { # keep_owner DATABASE PASSWORD
   local owner
   owner="$(quoted "$1")@'%'"
@@ -74,7 +93,7 @@ SQL
   for file in /owners/*; do
     [ -e "$file" ] || continue # the kubelet is about to take it away
     password=$(<"$file")
-    if [ -z "$password" ] || ! keep_owner "${file##*/}" "$password"; then
+    if [ -z "$password" ] || ! restore_lost "${file##*/}" || ! keep_owner "${file##*/}" "$password"; then
       echo "the database ${file##*/} is not as it is claimed" >&2
       failed=1
     fi

@@ -24,6 +24,11 @@ if mariadb "${options[@]}" --execute="USE $name" 2>/dev/null; then
   echo "what it held is in $aside"
 fi
 mariadb "${options[@]}" --execute="DROP DATABASE IF EXISTS $name; CREATE DATABASE $name"
-gzip -dc "$coming" | mariadb "${options[@]}" --default-character-set=utf8mb4 "$database"
-rm "$coming"
+# Binary data is twice as long in a dump as when it was written. A session keeps the limit that it began with.
+mariadb "${options[@]}" --execute="SET GLOBAL max_allowed_packet = 1073741824"
+# The statement that failed is not printed: it holds rows.
+gzip -dc "$coming" | mariadb "${options[@]}" --init-command="SET GLOBAL max_allowed_packet = DEFAULT" --max-allowed-packet=1G \
+  --binary-mode --skip-print-query-on-error --default-character-set=utf8mb4 "$database"
+# With these gone, keeper.sh lets the owner of a lost database in.
+rm -f "$coming" "/data/lost/$database.sql.gz" "/data/lost/$database.failed"
 echo "$database is as it was dumped"

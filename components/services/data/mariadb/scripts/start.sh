@@ -6,6 +6,11 @@ data=/data/mysql scratch=/data/scratch
 
 mkdir -p "$scratch"
 if [ ! -d "$data" ]; then
+  # A container that is restarted alone runs no init container first.
+  if [ -n "${FETCHES_DUMPS:-}" ] && [ ! -d /data/lost ]; then
+    echo "The volume was emptied under the running pod. Check the disk, then delete the pod: the new one restores the dumps." >&2
+    exit 1
+  fi
   # Killed halfway, it begins anew.
   rm -rf "$data.new"
   mariadb-install-db --no-defaults --datadir="$data.new" --tmpdir="$scratch" --skip-test-db --skip-name-resolve \
