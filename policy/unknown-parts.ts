@@ -29,6 +29,8 @@ function mayHaveParts(keys: Node["keys"], resource: PolicyResource): boolean {
   // A chart that was rendered had texts in those places.
   if (resource.type === releaseType) return keys[0] === "values" && resource.objectsSeen !== true;
   if (kubernetesKind(resource) === undefined) return false;
+  // A search finds nothing in base64: a rule that decodes a Secret tells by itself what it could not read.
+  if (kubernetesKind(resource) === "Secret" && keys[0] === "data") return false;
   return !holdsTexts.test(keys.at(-2) ?? "") && !isPlain.test(keys.at(-1) ?? "");
 }
 

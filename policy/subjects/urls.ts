@@ -25,7 +25,8 @@ const vocabularies = ["www.w3.org", "json-schema.org", "schemas.xmlsoap.org", "p
 
 /** Whom a resource has somebody speak to. */
 export function peersOf(resource: PolicyResource, stack: StackView): readonly Peer[] {
-  return nodesOf(contentOf(resource))
+  const isUnread = kubernetesKind(resource) === "Secret" && isUnknown(resource.props["data"]);
+  const peers = nodesOf(contentOf(resource))
     .filter(({ value }) => typeof value === "string" && (value.includes("://") || isUnknown(value)))
     .filter(({ keys }) => keys[0] !== "metadata" || keys[1] === "annotations")
     .flatMap((node): Peer[] => {
@@ -37,6 +38,7 @@ export function peersOf(resource: PolicyResource, stack: StackView): readonly Pe
         .map(([, scheme = "", host = "", port = ""]) => ({ at, open: `${scheme}${host}${port}` }));
       return found.length === 0 ? [{ at }] : found;
     });
+  return isUnread ? [...peers, { at: "data", unknown: true }] : peers;
 }
 
 /** What Secrets hold, as it is meant. */

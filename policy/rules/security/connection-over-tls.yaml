@@ -63,4 +63,5 @@ edges:
     something else that is not known: { /2/hostKey: (unknown) }
   unknown:
     a Secret that is not known: { /+: { apiVersion: v1, kind: Secret, data: { endpoint: (unknown) } } }
+    a Secret whose entries are not known: { /+: { apiVersion: v1, kind: Secret, data: (unknown) } }
     places that are not known: { /2/urls: (unknown) }

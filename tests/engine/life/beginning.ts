@@ -29,8 +29,10 @@ export function beginning(sites: () => TwoSites): void {
     const open = run.policies.filter(({ message }) => message.includes("cannot be answered yet"));
     assert.deepEqual([...new Set(open.map(({ policy }) => policy))].sort(), [
       "api-token-limited",
+      "connection-over-tls",
       "no-secret-in-chart-values",
       "ssh-by-key",
+      "ssh-host-key-pinned",
     ]);
   });
 
