@@ -26,7 +26,7 @@ export function matches(
   labels: Readonly<Record<string, string>>,
   { key, operator, values = [] }: LabelExpression,
 ): boolean {
-  const value = labels[key];
+  const value = Object.hasOwn(labels, key) ? labels[key] : undefined;
   const among = value !== undefined && values.map(String).includes(value);
   switch (operator) {
     case "In":
