@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { UserError } from "@isthmus/core";
 import { clusterUpkeep, kubeconfigEnd, type ClusterUpkeep } from "@isthmus/k3s";
 import { overlayMembers, type OverlayMembers } from "@isthmus/overlay";
+import { outdatedNotice } from "@isthmus/proxmox";
 import * as pulumi from "@pulumi/pulumi";
 import { fleetFile, siteFile } from "../config/files.ts";
 import { configVariable } from "../config/folder.ts";
@@ -9,6 +10,7 @@ import type { FleetPlan, SitePlan } from "../plan/plans.ts";
 import { fleetOrRefuse } from "../plan/stack-files.ts";
 import { apiOverOverlay } from "./api-over-overlay.ts";
 import { guardBeginnings } from "./beginnings.ts";
+import { firstStarts } from "./first-starts.ts";
 import { refuseForgottenFirewall } from "./forgotten-firewall.ts";
 import type { KeptLines } from "./kept-lines.ts";
 import { refuseUnknownHosts } from "./known-hosts.ts";
@@ -49,6 +51,9 @@ export async function fleetProgram(): Promise<SiteOutputs> {
       ask: askServers,
     });
     const imports = await askProxmox(plan, { own, readResources }, secret);
+    const started = firstStarts(plan, own);
+    const outdated = plan.machines.virtual && outdatedNotice(plan.machines.virtual, started);
+    if (outdated !== undefined) void pulumi.log.info(outdated);
     const kept = { keysBefore: linesIn(own, "unsealKeys"), archivesBefore: linesIn(own, "databaseArchives") };
     const notices = await guardBeginnings({ plan, archives: kept.archivesBefore, readResources });
     for (const notice of notices) void pulumi.log.warn(notice);
@@ -69,6 +74,7 @@ export async function fleetProgram(): Promise<SiteOutputs> {
       chartMirror,
       apiAt,
       imports,
+      started,
       before: upkeepIn(own),
       membersBefore: membersIn(own),
       ...kept,

@@ -10,13 +10,13 @@ import { firewallToRemember } from "./forgotten-firewall.ts";
 import type { KnownValues } from "./known-values.ts";
 import { newVaults } from "./new-vaults.ts";
 import type { Peer } from "./peers.ts";
-import { vmsToRemember } from "./replacements.ts";
 import { resolve } from "./resolve.ts";
 import type { Joined } from "./stages/overlay.ts";
 import { linkedFor } from "./stages/services.ts";
+import { vmOutputs, type VmOutputs, type VmsBuilt } from "./vm-outputs.ts";
 
 /** What a stack gives out. `exports` and `exportSecrets` are for other sites, `peers` and `peerSecrets` for its own next run. */
-export interface SiteOutputs {
+export interface SiteOutputs extends VmOutputs {
   readonly site: string;
   readonly kubeconfig: pulumi.Output<string>;
   /** What `npx isthmus status`, `snapshot` and `restore` work with. Secret. */
@@ -29,8 +29,6 @@ export interface SiteOutputs {
   readonly unsealKeys: pulumi.Output<KeptLines>;
   /** The archives that databases ever had here, by cluster, one a line, the newest first. */
   readonly databaseArchives: pulumi.Output<KeptLines>;
-  /** What its own next run compares VMs with. */
-  readonly vms: Readonly<Record<string, unknown>>;
   readonly exports: pulumi.Input<unknown>;
   readonly exportSecrets: pulumi.Output<unknown>;
   /** For people, by name, such as the certificate that Secrets are sealed with. */
@@ -42,7 +40,7 @@ export interface SiteOutputs {
   readonly peerSecrets: pulumi.Output<Readonly<Record<string, unknown>>>;
 }
 
-interface Built extends KnownValues {
+interface Built extends KnownValues, VmsBuilt {
   readonly cluster: Pick<K3sCluster, "kubeconfig" | "access" | "upkeep">;
   readonly joined: Joined | undefined;
   readonly peers: readonly Peer[];
@@ -64,7 +62,7 @@ export function outputsOf(plan: SitePlan, built: Built): SiteOutputs {
     ...(joined === undefined ? {} : { overlayMembers: joined.members.members }),
     unsealKeys: pulumi.secret(pulumi.all(keys).apply((now) => unsealKeys(keysBefore, now))),
     databaseArchives: archivesNow(plan, values).apply((now) => everyLine(archivesBefore, now)),
-    vms: vmsToRemember(plan),
+    ...vmOutputs(plan, built),
     ...firewallToRemember(plan),
     ...exportsOf(plan, values, joined),
     dnsRecords: plan.dnsRecords.map(({ name, type, value, ttl }) => ({ name, type, value, ttl })),

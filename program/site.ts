@@ -1,6 +1,7 @@
 import { Site } from "@isthmus/core/components";
 import type { ClusterUpkeep } from "@isthmus/k3s";
 import type { OverlayMembers } from "@isthmus/overlay";
+import type { FirstStart } from "@isthmus/proxmox";
 import type * as pulumi from "@pulumi/pulumi";
 import type { SitePlan } from "../plan/plans.ts";
 import { siteArgs } from "./component-args.ts";
@@ -31,6 +32,8 @@ export interface SiteInputs {
   readonly membersBefore?: OverlayMembers | undefined;
   /** VMs that an earlier run left behind, with the ids to import them by. Default: none. */
   readonly imports?: Readonly<Record<string, string>> | undefined;
+  /** What each VM has started from after this run, by name. Default: not known. */
+  readonly started?: ReadonlyMap<string, FirstStart> | undefined;
   /** Keys that services had in former runs. Default: none. */
   readonly keysBefore?: KeptLines | undefined;
   /** Archives that databases had in former runs. Default: none. */
@@ -47,6 +50,7 @@ export function buildSite({
   before,
   membersBefore,
   imports,
+  started = new Map(),
   keysBefore = {},
   archivesBefore = {},
 }: SiteInputs): SiteOutputs {
@@ -65,6 +69,8 @@ export function buildSite({
     ...known,
     values: { ...known.values, made },
     cluster: { kubeconfig, access: cluster.access, upkeep: cluster.upkeep },
+    machines,
+    started,
     joined,
     peers,
     keys,

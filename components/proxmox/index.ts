@@ -1,5 +1,6 @@
 export { checkVms, macTwiceRule } from "./check.ts";
 export { clustersOf, type ProxmoxCluster } from "./clusters.ts";
+export { firstStartOf, outdatedNotice, type FirstStart } from "./first-start.ts";
 export { spreadHost } from "./hosts.ts";
 export { grantCommands, neededGrants, type Grant } from "./privileges.ts";
 export { vmSchema } from "./vm-schema.ts";

@@ -80,6 +80,23 @@ describe("VMs that are to be made anew", function () {
     must(await sites.a.up({ args: ["--expect-no-changes"] }));
   });
 
+  it("are named while they run on a former image, each until it is rebuilt", async () => {
+    const checksum = ["config", "isthmus:site", "proxmox", "image", "checksum"];
+    const undo = sites.edit("Pulumi.site-a.yaml", checksum, `sha512:${"f".repeat(128)}`);
+    const named = ({ stdout }: { readonly stdout: string }): readonly string[] =>
+      stdout.match(/\S+(?=: image$)/gm) ?? [];
+    const all = named(must(await sites.a.up()));
+    assert.equal(all.length, 6);
+    await unprotect("k3s-a-server-2");
+    const takeBack = rebuild("k3s-a-server-2", "2026-12-26");
+    assert.deepEqual(
+      named(must(await sites.a.preview())),
+      all.filter((name) => name !== "k3s-a-server-2"),
+    );
+    takeBack();
+    undo();
+  });
+
   describe("while a run before was killed between the deletion of one and its creation", () => {
     let takeBack: () => void;
 
