@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from "node:util";
 import { UserError } from "@isthmus/core";
 import { clusterUpkeep, kubeconfigEnd, type ClusterUpkeep } from "@isthmus/k3s";
 import { overlayMembers, type OverlayMembers } from "@isthmus/overlay";
@@ -21,6 +20,7 @@ import { refuseViolations } from "./policies.ts";
 import { checkProxmox, skipVariable, type ProxmoxChecksArgs } from "./proxmox-checks.ts";
 import { readOwnResources, readPeers, readStack, remembering, type StackRead } from "./peers.ts";
 import { askServers, consentVariable, guardReplacements } from "./replacements.ts";
+import { isAsWritten } from "./same-settings.ts";
 import { buildSite } from "./site.ts";
 import { mirrorFrom, stackFolder } from "./stack-folder.ts";
 import { stackSecrets, type SecretByName } from "./stack-secrets.ts";
@@ -139,7 +139,7 @@ function refuseOtherSources({ model }: FleetPlan, plan: SitePlan): void {
   ];
   for (const [key, file, path] of sources) {
     const given = config.getObject<unknown>(key);
-    if (given !== undefined && !isDeepStrictEqual(given, model.sources.raw(file, path))) {
+    if (given !== undefined && !isAsWritten(given, model.sources.raw(file, path))) {
       throw new UserError(
         `isthmus:${key} differs from what ${file} says: it comes from an ESC environment or from another file. ` +
           `Write it into ${file}: both sites are checked against the files.`,
